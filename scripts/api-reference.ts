@@ -13,14 +13,14 @@
  */
 import ts from "typescript";
 
-import { defaultText } from "../src/agent/options/option-kinds.js";
-import type { OptionRow } from "../src/agent/options/option-kinds.js";
-import { optionTable } from "../src/agent/options/option-table.js";
-import { compile, isOurs, publicMembers } from "../test/repo/surface/exports.js";
-import type { Export } from "../test/repo/surface/exports.js";
-import { anchorOf } from "../test/repo/tidy/links.js";
-import { subjectOf, subjects } from "./api-subjects.js";
-import type { Subject } from "./api-subjects.js";
+import { defaultText } from "../src/agent/options/option-kinds.ts";
+import type { OptionRow } from "../src/agent/options/option-kinds.ts";
+import { optionTable } from "../src/agent/options/option-table.ts";
+import { compile, isOurs, publicMembers } from "../test/repo/surface/exports.ts";
+import type { Export } from "../test/repo/surface/exports.ts";
+import { anchorOf } from "../test/repo/tidy/links.ts";
+import { subjectOf, subjects } from "./api-subjects.ts";
+import type { Subject } from "./api-subjects.ts";
 
 /** The directory of the subjects' pages. The entry page has the same name, with `.md`. */
 export const apiDirectory = "docs/reference/api";

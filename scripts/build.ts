@@ -26,7 +26,7 @@ import { basename, join, posix, resolve } from "node:path";
 import { build, transform } from "esbuild";
 import type { BuildOptions, Metafile, Plugin } from "esbuild";
 
-import "./codegen/generate.js";
+import "./codegen/generate.ts";
 
 interface Manifest {
   readonly name: string;
@@ -111,6 +111,11 @@ function dropDocComments(code: string): string {
   return code.replace(/^ +\/\*\*(?:(?!\*\/)[^])*\*\/\n/gm, "");
 }
 
+/** The source imports `.ts` files. Outputs that aren't bundles must import what those become. */
+function renameImports(code: string): string {
+  return code.replace(/((?:from |import[ (]|require\()"\.[^"]+)\.ts"/g, '$1.js"');
+}
+
 function editOutputs({ outputs }: Metafile, edit: (code: string, output: string) => string): void {
   for (const output of Object.keys(outputs)) {
     const path = join(root, output);
@@ -153,12 +158,12 @@ async function compileCommonJs(modules: readonly string[]): Promise<void> {
   const special = [joseModule, ...adapters.map(({ module }) => module)];
   const plain = modules.filter((path) => !special.includes(path));
   const { metafile } = await build({ ...common, ...commonJs, entryPoints: plain, metafile: true });
-  editOutputs(metafile, dropDocComments);
+  editOutputs(metafile, (code) => dropDocComments(renameImports(code)));
   await sharePrelude(metafile);
   for (const { module } of adapters) {
     // esbuild only changes an import's path in a bundle, so this is a bundle of one module.
     const plugins = [useVendor(posix.dirname(module).replace("src", commonJs.outdir))];
-    await bundle({ ...commonJs, entryPoints: [module], external: ["*.js"], plugins });
+    await bundle({ ...commonJs, entryPoints: [module], external: ["*.ts"], plugins });
   }
   writeFileSync(join(root, commonJs.outdir, "package.json"), '{ "type": "commonjs" }\n');
 }
@@ -169,15 +174,15 @@ function shrinkTypes(): void {
   const used = new Set(entryPoints.map((entry) => join(dist, `${entry}.d.ts`)));
   // The set grows during the loop.
   for (const path of used) {
-    const imports = readFileSync(path, "utf8").matchAll(/(?:from |import[ (])"(\.[^"]+)\.js"/g);
+    const text = renameImports(readFileSync(path, "utf8"));
+    // Tabs make the package smaller.
+    writeFileSync(path, text.replaceAll(/(?<=^(?: {4})*) {4}/gm, "\t"));
+    const imports = text.matchAll(/(?:from |import[ (])"(\.[^"]+)\.js"/g);
     for (const [, module = ""] of imports) used.add(join(path, "..", `${module}.d.ts`));
   }
   for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
     if (name.endsWith(".d.ts") && !used.has(join(dist, name))) rmSync(join(dist, name));
   }
-  // Tabs make the package smaller.
-  for (const path of used)
-    writeFileSync(path, readFileSync(path, "utf8").replaceAll(/(?<=^(?: {4})*) {4}/gm, "\t"));
 }
 
 async function writeTypes(): Promise<void> {
@@ -203,7 +208,7 @@ async function bundle(options: BuildOptions): Promise<string[]> {
     bundle: true,
     metafile: true,
   });
-  editOutputs(metafile, dropDocComments);
+  editOutputs(metafile, (code) => dropDocComments(renameImports(code)));
   return Object.values(metafile.outputs)
     .flatMap(({ inputs }) => Object.keys(inputs))
     .flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);

@@ -10,7 +10,7 @@ import { writeSync } from "node:fs";
 
 import type { Reporter, TestCase, TestModule } from "vitest/node";
 
-import { isExpectedSkip } from "../test/support/needs.js";
+import { isExpectedSkip } from "../test/support/needs.ts";
 
 interface Counts {
   passed: number;

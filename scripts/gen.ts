@@ -8,7 +8,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-import { useTools } from "./tools.js";
+import { useTools } from "./tools.ts";
 
 /** The content of files by their path. A file without content must not exist. */
 type Files = Iterable<readonly [path: string, content: string | Buffer | undefined]>;
@@ -38,12 +38,12 @@ function update(files: Files): void {
 }
 
 update([["proto/descriptors.binpb", descriptors()]]);
-await import("./codegen/generate.js");
+await import("./codegen/generate.ts");
 // These import parts of src, which may need the files above.
-update(await (await import("./options.js")).optionFiles());
-update(await (await import("./monitoring.js")).monitoringFiles());
-update(await (await import("./kafka-api-versions.js")).kafkaFiles());
-const { apiDirectory, apiPages } = await import("./api-reference.js");
+update(await (await import("./options.ts")).optionFiles());
+update(await (await import("./monitoring.ts")).monitoringFiles());
+update(await (await import("./kafka-api-versions.ts")).kafkaFiles());
+const { apiDirectory, apiPages } = await import("./api-reference.ts");
 const oldPages = existsSync(apiDirectory) ? readdirSync(apiDirectory) : [];
 update(
   new Map<string, string | undefined>([

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 
 import { format, resolveConfig } from "prettier";
 
-import { tables } from "../test/unit/kafka/random-requests.js";
+import { tables } from "../test/unit/kafka/random-requests.ts";
 
 const filepath = "docs/guide/kafka.md";
 

@@ -5,17 +5,17 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 
-import "./codegen/generate.js";
-import { useTools } from "./tools.js";
+import "./codegen/generate.ts";
+import { useTools } from "./tools.ts";
 
 const checks = [
   "eslint . --max-warnings 0",
   "prettier --check --log-level warn .",
   "knip --no-progress",
   "buf lint",
-  "tsx scripts/gen.ts --check",
+  "node scripts/gen.ts --check",
 ];
-const fixes = ["tsx scripts/gen.ts", "eslint . --fix", "prettier --write --log-level warn ."];
+const fixes = ["node scripts/gen.ts", "eslint . --fix", "prettier --write --log-level warn ."];
 
 async function run(command: string): Promise<void> {
   const child = spawn(command, { shell: true, stdio: "inherit" });

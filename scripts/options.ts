@@ -9,11 +9,11 @@ import { join, resolve } from "node:path";
 
 import { format, resolveConfig } from "prettier";
 
-import { durationPattern } from "../src/common/text/duration.js";
-import { allowedText, defaultText, plainText } from "../src/agent/options/option-kinds.js";
-import type { OptionRow, OptionRows } from "../src/agent/options/option-kinds.js";
-import { optionGroups, optionTable } from "../src/agent/options/option-table.js";
-import { environmentNameOf, flagOf } from "../src/agent/options/options.js";
+import { durationPattern } from "../src/common/text/duration.ts";
+import { allowedText, defaultText, plainText } from "../src/agent/options/option-kinds.ts";
+import type { OptionRow, OptionRows } from "../src/agent/options/option-kinds.ts";
+import { optionGroups, optionTable } from "../src/agent/options/option-table.ts";
+import { environmentNameOf, flagOf } from "../src/agent/options/options.ts";
 
 const root = resolve(import.meta.dirname, "..");
 

@@ -32,4 +32,4 @@ const isWanted =
 // In a fresh clone, `npm pack` would otherwise pack no code. npm passes its `--dry-run` on.
 if (isWanted && !hasTools() && isPacking) run("npm ci --include=dev --ignore-scripts --no-dry-run");
 const build = needsCode ? "npm run build" : "npm run build -- --only-types";
-if (hasTools()) run(isWanted ? build : "node --import tsx scripts/codegen/generate.ts");
+if (hasTools()) run(isWanted ? build : "node scripts/codegen/generate.ts");

@@ -10,7 +10,7 @@ import { cpus } from "node:os";
 
 import type { Reporter, TestModule } from "vitest/node";
 
-import { writeLengthyTests } from "./lengthy-tests.js";
+import { writeLengthyTests } from "./lengthy-tests.ts";
 
 const isSorting = process.env["PROGLOG_SORT_TESTS"] !== undefined;
 const slowFileCount = isSorting ? Infinity : 20;

@@ -1,7 +1,7 @@
 /** buf and knip, which are installed when they are first needed. */
 import { delimiter, join } from "node:path";
 
-import { installOnDemand } from "../test/support/on-demand.js";
+import { installOnDemand } from "../test/support/on-demand.ts";
 
 /**
  * Puts the tools and those of package.json first in the path of the programs that this one starts.

@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 
-import type { Shape } from "./clients/rows.js";
-import type { Timing } from "./points/measure.js";
-import { roundCount } from "./points/rounds.js";
+import type { Shape } from "./clients/rows.ts";
+import type { Timing } from "./points/measure.ts";
+import { roundCount } from "./points/rounds.ts";
 
 const help = `npm run bench -- [options]
   --json           print one JSON document instead of tables

@@ -8,8 +8,8 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 
-import { assetsModule } from "./dashboard.js";
-import { protobufModules } from "./protobuf.js";
+import { assetsModule } from "./dashboard.ts";
+import { protobufModules } from "./protobuf.ts";
 
 const root = resolve(import.meta.dirname, "../..");
 const folder = join(root, "src/gen");

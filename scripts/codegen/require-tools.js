@@ -1,6 +1,6 @@
 /**
  * Ends a build whose development dependencies aren't installed, and names them. It's plain
- * JavaScript, because tsx is one of them.
+ * JavaScript, so that it also runs on a Node.js that is too old.
  */
 import { existsSync, readFileSync } from "node:fs";
 

@@ -4,15 +4,15 @@ import { connect as connectHttp2 } from "node:http2";
 import type { ClientHttp2Session, ClientHttp2Stream } from "node:http2";
 import { connect } from "node:net";
 
-import { encodeRecords } from "../../src/common/record.js";
-import { LogService, QueueName } from "../../src/gen/log/v1/log.js";
-import { workerCountMax } from "../../src/state-machine/queues/table.js";
-import { Overload, recordCount, value } from "../../test/e2e/infrastructure/overload.js";
-import { framed } from "../../test/e2e/kafka/raw-client.js";
-import { until } from "../../test/support/cluster/poll.js";
-import { empty, patienceMs } from "../bench/loads/bulk.js";
-import { longName, repeat } from "./fill.js";
-import type { Fill, Target } from "./fill.js";
+import { encodeRecords } from "../../src/common/record.ts";
+import { LogService, QueueName } from "../../src/gen/log/v1/log.ts";
+import { workerCountMax } from "../../src/state-machine/queues/table.ts";
+import { Overload, recordCount, value } from "../../test/e2e/infrastructure/overload.ts";
+import { framed } from "../../test/e2e/kafka/raw-client.ts";
+import { until } from "../../test/support/cluster/poll.ts";
+import { empty, patienceMs } from "../bench/loads/bulk.ts";
+import { longName, repeat } from "./fill.ts";
+import type { Fill, Target } from "./fill.ts";
 
 /** A few connections are left for the measurement itself. */
 const connectionCount = 4090;

@@ -1,6 +1,6 @@
 /** Types and functions shared by the workloads that fill a node to one of its limits. */
-import { inParallel } from "../bench/loads/bulk.js";
-import type { Stage } from "./stage.js";
+import { inParallel } from "../bench/loads/bulk.ts";
+import type { Stage } from "./stage.ts";
 
 export interface Target {
   readonly stage: Stage;

@@ -5,10 +5,10 @@
  */
 import { randomUUID } from "node:crypto";
 
-import { Client } from "../../src/client/client.js";
-import { until } from "../../test/support/cluster/poll.js";
-import { patienceMs, times } from "../bench/loads/bulk.js";
-import type { Fill } from "./fill.js";
+import { Client } from "../../src/client/client.ts";
+import { until } from "../../test/support/cluster/poll.ts";
+import { patienceMs, times } from "../bench/loads/bulk.ts";
+import type { Fill } from "./fill.ts";
 
 const jobCount = 2_000_000;
 const batchKeys = 2500;

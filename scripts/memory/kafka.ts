@@ -1,14 +1,14 @@
 /** Fills the limits that take Kafka's protocol, or a topic with many partitions. */
 import { Kafka, logLevel } from "kafkajs";
 
-import { Client } from "../../src/client/client.js";
-import * as t from "../../src/kafka/wire/types.js";
-import { appendCountMax } from "../../src/state-machine/producers.js";
-import { RawClient } from "../../test/e2e/kafka/raw-client.js";
-import { batchOf, recordWith } from "../../test/support/kafka-batches.js";
-import { inParallel, patienceMs, times } from "../bench/loads/bulk.js";
-import { longName, repeat } from "./fill.js";
-import type { Fill, Target } from "./fill.js";
+import { Client } from "../../src/client/client.ts";
+import * as t from "../../src/kafka/wire/types.ts";
+import { appendCountMax } from "../../src/state-machine/producers.ts";
+import { RawClient } from "../../test/e2e/kafka/raw-client.ts";
+import { batchOf, recordWith } from "../../test/support/kafka-batches.ts";
+import { inParallel, patienceMs, times } from "../bench/loads/bulk.ts";
+import { longName, repeat } from "./fill.ts";
+import type { Fill, Target } from "./fill.ts";
 
 const name = "topic";
 

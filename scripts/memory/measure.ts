@@ -3,21 +3,21 @@
  * table for docs/reference/resources.md. It fails if a node outgrows the advised memory. It needs
  * Linux, and a build.
  *
- *     npx tsx scripts/memory/measure.ts [PATTERN]
+ *     node scripts/memory/measure.ts [PATTERN]
  */
 import { tmpdir } from "node:os";
 
-import { freePort } from "../../test/support/cluster/ports.js";
-import { mebibyte } from "../bench/loads/bulk.js";
-import { describeMachine, machineLine } from "../bench/machine/machine.js";
-import { usageOf } from "../bench/machine/usage.js";
-import { connectionFills } from "./connections.js";
-import type { Fill } from "./fill.js";
-import { failureFills } from "./jobs.js";
-import { kafkaFills } from "./kafka.js";
-import { memoryOf } from "./node-memory.js";
-import { Stage } from "./stage.js";
-import { tableFills } from "./tables.js";
+import { freePort } from "../../test/support/cluster/ports.ts";
+import { mebibyte } from "../bench/loads/bulk.ts";
+import { describeMachine, machineLine } from "../bench/machine/machine.ts";
+import { usageOf } from "../bench/machine/usage.ts";
+import { connectionFills } from "./connections.ts";
+import type { Fill } from "./fill.ts";
+import { failureFills } from "./jobs.ts";
+import { kafkaFills } from "./kafka.ts";
+import { memoryOf } from "./node-memory.ts";
+import { Stage } from "./stage.ts";
+import { tableFills } from "./tables.ts";
 
 const scrapeCount = 5;
 

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
-import type { NodeProcess, TestCluster } from "../../test/support/cluster/harness.js";
-import { until } from "../../test/support/cluster/poll.js";
-import { patienceMs } from "../bench/loads/bulk.js";
+import type { NodeProcess, TestCluster } from "../../test/support/cluster/harness.ts";
+import { until } from "../../test/support/cluster/poll.ts";
+import { patienceMs } from "../bench/loads/bulk.ts";
 
 const probe = new URL("memory-probe.mjs", import.meta.url).href;
 

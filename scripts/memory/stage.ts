@@ -6,14 +6,14 @@ import { buffer } from "node:stream/consumers";
 
 import { credentials } from "@grpc/grpc-js";
 
-import { LogClient } from "../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../src/wire/managed-channel.js";
-import { TestCluster } from "../../test/support/cluster/harness.js";
-import type { NodeProcess } from "../../test/support/cluster/harness.js";
-import { until } from "../../test/support/cluster/poll.js";
-import { mebibyte, oneRecord, patienceMs, produceMessages } from "../bench/loads/bulk.js";
-import type { Batch } from "../bench/loads/bulk.js";
-import { probeVariables } from "./node-memory.js";
+import { LogClient } from "../../src/gen/log/v1/log.ts";
+import { channelOptions } from "../../src/wire/managed-channel.ts";
+import { TestCluster } from "../../test/support/cluster/harness.ts";
+import type { NodeProcess } from "../../test/support/cluster/harness.ts";
+import { until } from "../../test/support/cluster/poll.ts";
+import { mebibyte, oneRecord, patienceMs, produceMessages } from "../bench/loads/bulk.ts";
+import type { Batch } from "../bench/loads/bulk.ts";
+import { probeVariables } from "./node-memory.ts";
 
 interface HttpCall {
   readonly body?: string | Buffer | object;

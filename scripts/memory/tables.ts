@@ -1,21 +1,21 @@
 /** Fills the cluster's tables, with the longest names that they allow. */
-import { perMessageMax } from "../../src/common/api/append-batching.js";
-import { encodeRecords } from "../../src/common/record.js";
-import { cursorCountMax } from "../../src/service/cursors/cursors.js";
-import { producerNameBytesMax } from "../../src/service/records/producer.js";
+import { perMessageMax } from "../../src/common/api/append-batching.ts";
+import { encodeRecords } from "../../src/common/record.ts";
+import { cursorCountMax } from "../../src/service/cursors/cursors.ts";
+import { producerNameBytesMax } from "../../src/service/records/producer.ts";
 import {
   appendCountMax,
   keyCountMax,
   producerCountMax,
-} from "../../src/state-machine/producers.js";
-import { queueCountMax } from "../../src/state-machine/queues/table.js";
+} from "../../src/state-machine/producers.ts";
+import { queueCountMax } from "../../src/state-machine/queues/table.ts";
 import {
   scheduleBytesMax,
   scheduleCountMax,
-} from "../../src/state-machine/queues/schedule-table.js";
-import { empty, oneRecord, times } from "../bench/loads/bulk.js";
-import { longName, repeat } from "./fill.js";
-import type { Fill } from "./fill.js";
+} from "../../src/state-machine/queues/schedule-table.ts";
+import { empty, oneRecord, times } from "../bench/loads/bulk.ts";
+import { longName, repeat } from "./fill.ts";
+import type { Fill } from "./fill.ts";
 
 /** The checkpoint creates the last log. The keys are more than the indexes keep in memory. */
 const logs: Fill = async ({ stage }) => {

@@ -2,10 +2,10 @@
  * The settings of VitePress. The pages are written for a git host, so these turn off the syntax
  * that only VitePress has: Vue's tags, `{{ }}`, attributes in braces, and smileys such as `:/`.
  */
-import { anchorOf } from "../../test/repo/tidy/links.js";
-import { indexes } from "./pages.js";
-import { search } from "./search.js";
-import { sidebarOf } from "./sidebar.js";
+import { anchorOf } from "../../test/repo/tidy/links.ts";
+import { indexes } from "./pages.ts";
+import { search } from "./search.ts";
+import { sidebarOf } from "./sidebar.ts";
 
 /** What we use of markdown-it, whose types are only installed with VitePress. */
 interface Markdown {

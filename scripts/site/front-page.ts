@@ -1,5 +1,5 @@
 /** The site's front page. Its program is the README's transaction, which a test runs. */
-import { programsOf } from "../../test/e2e/documents/blocks.js";
+import { programsOf } from "../../test/e2e/documents/blocks.ts";
 
 const settings = {
   layout: "home",

@@ -5,9 +5,9 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join, relative } from "node:path";
 
-import { withAddresses } from "../../test/repo/tidy/links.js";
-import { filesUnder, read, root } from "../../test/repo/tidy/tree.js";
-import { frontPage } from "./front-page.js";
+import { withAddresses } from "../../test/repo/tidy/links.ts";
+import { filesUnder, read, root } from "../../test/repo/tidy/tree.ts";
+import { frontPage } from "./front-page.ts";
 
 /** The pages whose lists make the sidebar. */
 export const indexes = ["docs/README.md", "docs/internals/README.md"];

@@ -3,7 +3,7 @@
  * is one result.
  *
  * VitePress sends the functions under `miniSearch` to the browser as source text. So they must not
- * refer to anything outside themselves, or declare a named function, which tsx would wrap.
+ * refer to anything outside themselves.
  */
 
 /** Pages for maintainers, source files, and pages that mostly repeat or list the others. */

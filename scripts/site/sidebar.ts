@@ -1,7 +1,7 @@
 /** Makes the sidebar from an index: its headings, and the link that starts each item of a list. */
-import { linksOf } from "../../test/repo/tidy/links.js";
-import { read } from "../../test/repo/tidy/tree.js";
-import { placeOf } from "./pages.js";
+import { linksOf } from "../../test/repo/tidy/links.ts";
+import { read } from "../../test/repo/tidy/tree.ts";
+import { placeOf } from "./pages.ts";
 
 interface Group {
   readonly text: string;

@@ -18,8 +18,8 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 
-import { installOnDemand } from "../../test/support/on-demand.js";
-import { collectPages } from "./pages.js";
+import { installOnDemand } from "../../test/support/on-demand.ts";
+import { collectPages } from "./pages.ts";
 
 const { out, base, port } = parseArgs({
   options: {

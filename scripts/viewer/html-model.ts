@@ -5,10 +5,10 @@
  * If there is too much data, the page keeps the events closest to the failing step, and says how
  * many there were.
  */
-import type { AppendAttempt, ReadOperation } from "../../test/simulation/history/history.js";
-import type { StateChange } from "../../test/simulation/recording.js";
-import type { RunReport } from "../../test/simulation/run.js";
-import type { TraceEvent } from "../../test/simulation/trace.js";
+import type { AppendAttempt, ReadOperation } from "../../test/simulation/history/history.ts";
+import type { StateChange } from "../../test/simulation/recording.ts";
+import type { RunReport } from "../../test/simulation/run.ts";
+import type { TraceEvent } from "../../test/simulation/trace.ts";
 
 /** Events in columns. Times are in whole microseconds. */
 export interface EventColumns {

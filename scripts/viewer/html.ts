@@ -7,9 +7,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import type { RunReport } from "../../test/simulation/run.js";
-import { pageDataOf } from "./html-model.js";
-import type { PageData } from "./html-model.js";
+import type { RunReport } from "../../test/simulation/run.ts";
+import { pageDataOf } from "./html-model.ts";
+import type { PageData } from "./html-model.ts";
 
 export interface PageOptions {
   /** The command that repeats the run. */

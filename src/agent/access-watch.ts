@@ -11,17 +11,17 @@
 import { readFile, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 
-import type { Clock } from "../common/clock.js";
-import { decodeText } from "../common/text/decode.js";
-import type { Logger } from "../observability/logger.js";
-import type { Access } from "../security/access.js";
-import type { Rules } from "../security/rules.js";
-import type { SignedTokens } from "../security/signed-tokens.js";
-import type { AccessFacts } from "../service/explain/access-findings.js";
-import { readKeySet } from "./key-sets.js";
-import { withEntryLine } from "./options/access-file.js";
-import { readSettings } from "./options/settings-file.js";
-import type { SettingsFile } from "./options/settings-file.js";
+import type { Clock } from "../common/clock.ts";
+import { decodeText } from "../common/text/decode.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Access } from "../security/access.ts";
+import type { Rules } from "../security/rules.ts";
+import type { SignedTokens } from "../security/signed-tokens.ts";
+import type { AccessFacts } from "../service/explain/access-findings.ts";
+import { readKeySet } from "./key-sets.ts";
+import { withEntryLine } from "./options/access-file.ts";
+import { readSettings } from "./options/settings-file.ts";
+import type { SettingsFile } from "./options/settings-file.ts";
 
 const lookEveryMs = 1000;
 
@@ -102,7 +102,7 @@ export class AccessWatch {
     const { access, clock, logger, path } = this.#parts;
     const hasIssuers = rules.issuers.length > 0;
     if (hasIssuers && this.#tokens === undefined) {
-      const { SignedTokens } = await import("../security/signed-tokens.js");
+      const { SignedTokens } = await import("../security/signed-tokens.ts");
       const readKeys = async (jwks: string): Promise<string> =>
         readKeySet(jwks, { clock, directory: dirname(path) });
       this.#tokens = new SignedTokens({ clock, logger, readKeys });

@@ -4,14 +4,14 @@
  */
 import { hostname } from "node:os";
 
-import { guardedLogger, silentLogger } from "../observability/logger.js";
-import { startNode } from "./node.js";
-import { readAccess } from "./options/access-file.js";
-import { containerMemoryBytes } from "./options/memory.js";
-import { refuseExposure } from "./options/open-server.js";
-import type { NodeOptions } from "./options/options.js";
-import { nodeListeners, nodeOptions } from "./options/options.js";
-import type { RunningNode } from "./running-node.js";
+import { guardedLogger, silentLogger } from "../observability/logger.ts";
+import { startNode } from "./node.ts";
+import { readAccess } from "./options/access-file.ts";
+import { containerMemoryBytes } from "./options/memory.ts";
+import { refuseExposure } from "./options/open-server.ts";
+import type { NodeOptions } from "./options/options.ts";
+import { nodeListeners, nodeOptions } from "./options/options.ts";
+import type { RunningNode } from "./running-node.ts";
 
 interface Started {
   readonly node: RunningNode;

@@ -16,7 +16,7 @@ import {
 import type { Stats } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 
-import { ownerAdvice } from "../common/denied-file.js";
+import { ownerAdvice } from "../common/denied-file.ts";
 
 type Owner = Pick<Stats, "uid" | "gid">;
 

@@ -9,11 +9,11 @@ import type { IncomingMessage } from "node:http";
 import { get as httpsGet } from "node:https";
 import { resolve } from "node:path";
 
-import { unlessAborted } from "../common/abort.js";
-import type { Clock } from "../common/clock.js";
-import { decodeText } from "../common/text/decode.js";
-import { isAddress } from "../security/access-content.js";
-import { StoreAgent } from "./bucket/https-agent.js";
+import { unlessAborted } from "../common/abort.ts";
+import type { Clock } from "../common/clock.ts";
+import { decodeText } from "../common/text/decode.ts";
+import { isAddress } from "../security/access-content.ts";
+import { StoreAgent } from "./bucket/https-agent.ts";
 
 const timeoutMs = 5000;
 /** If a proxy is the only way out, the name server may never answer. */

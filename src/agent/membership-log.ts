@@ -2,8 +2,8 @@
  * Writes membership events to the node's log. A failed member or a missing leader is a warning.
  * Other events have the level info.
  */
-import type { Logger } from "../observability/logger.js";
-import type { MembershipListener } from "../service/cluster/membership-history.js";
+import type { Logger } from "../observability/logger.ts";
+import type { MembershipListener } from "../service/cluster/membership-history.ts";
 
 /** Returns a listener that logs each event. */
 export function logEvents(logger: Pick<Logger, "info" | "warn">): MembershipListener {

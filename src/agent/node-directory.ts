@@ -5,16 +5,16 @@
  * (recover.ts) moves it to another one. Once a directory has a log or a checkpoint, it never loses
  * them. Only the replacement of a damaged member (replacement.ts) sets them aside.
  */
-import { assert } from "../common/assert.js";
-import type { Random } from "../common/random.js";
-import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.js";
-import { DamageError } from "../storage/damage.js";
-import { DiskError } from "../storage/disk/disk.js";
-import type { Disk, DiskLock } from "../storage/disk/disk.js";
-import { noFormation, readIdentity, restoreIdentity, writeIdentity } from "../storage/identity.js";
-import type { FormationState, Identity } from "../storage/identity.js";
-import { setAside } from "./replacement.js";
-import { StartError } from "./start-error.js";
+import { assert } from "../common/assert.ts";
+import type { Random } from "../common/random.ts";
+import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../storage/damage.ts";
+import { DiskError } from "../storage/disk/disk.ts";
+import type { Disk, DiskLock } from "../storage/disk/disk.ts";
+import { noFormation, readIdentity, restoreIdentity, writeIdentity } from "../storage/identity.ts";
+import type { FormationState, Identity } from "../storage/identity.ts";
+import { setAside } from "./replacement.ts";
+import { StartError } from "./start-error.ts";
 
 export interface NodeDirectoryParts {
   readonly disk: Disk;

@@ -6,8 +6,8 @@
  */
 import { readFileSync } from "node:fs";
 
-import type { Logger } from "../observability/logger.js";
-import { StartError } from "./start-error.js";
+import type { Logger } from "../observability/logger.ts";
+import { StartError } from "./start-error.ts";
 
 /** The connections of each port, and the named logs that keep a file open. */
 export type FileShares = Readonly<Record<"http" | "rpc" | "kafka" | "logs", number>>;

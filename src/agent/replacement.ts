@@ -10,25 +10,25 @@
  * has its old id, finds the same damage and asks again. Once the new identity is written, the next
  * start sets the files aside.
  */
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { backoffMs } from "../common/random.js";
-import type { Random } from "../common/random.js";
-import type { Logger } from "../observability/logger.js";
-import type { Member } from "../raft/index.js";
-import { parseConfiguration } from "../replica/entry-frame.js";
-import { keysDirectory } from "../replica/keys/indexes.js";
-import type { PeerCalls } from "../service/peer-calls.js";
-import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
-import { namedDirectory } from "../storage/commit-log/segment.js";
-import { asideDirectory, DamageError, isRepairable } from "../storage/damage.js";
-import { spaceOf } from "../storage/disk/disk-space.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { noFormation, readIdentity, writeIdentity } from "../storage/identity.js";
-import type { Identity } from "../storage/identity.js";
-import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
-import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import { backoffMs } from "../common/random.ts";
+import type { Random } from "../common/random.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Member } from "../raft/index.ts";
+import { parseConfiguration } from "../replica/entry-frame.ts";
+import { keysDirectory } from "../replica/keys/indexes.ts";
+import type { PeerCalls } from "../service/peer-calls.ts";
+import { commitLogDefaults } from "../storage/commit-log/commit-log.ts";
+import { namedDirectory } from "../storage/commit-log/segment.ts";
+import { asideDirectory, DamageError, isRepairable } from "../storage/damage.ts";
+import { spaceOf } from "../storage/disk/disk-space.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { noFormation, readIdentity, writeIdentity } from "../storage/identity.ts";
+import type { Identity } from "../storage/identity.ts";
+import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.ts";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.ts";
 
 /**
  * Names of a member's files and directories. A volume may also have others, such as `lost+found`.

@@ -2,7 +2,7 @@
  * The interface of a running node, for the command line and for programs that embed a node. It
  * doesn't depend on how a node is built.
  */
-import type { ClusterStatus, MembershipEvent } from "../service/api.js";
+import type { ClusterStatus, MembershipEvent } from "../service/api.ts";
 
 /** A running node. */
 export interface RunningNode {

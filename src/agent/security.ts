@@ -2,21 +2,21 @@
  * The certificate and the access file of a node or a gateway. The certificate proves the identity
  * of the process, and the access file says who may call the process.
  */
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { silentLogger } from "../observability/logger.js";
-import type { Logger } from "../observability/logger.js";
-import { Audit } from "../security/audit.js";
-import type { AccessFacts } from "../service/explain/access-findings.js";
-import type { ExpiringCertificate } from "../service/explain/findings.js";
-import { credentialsWith } from "../wire/credentials.js";
-import { TlsFiles } from "../wire/tls/tls-files.js";
-import type { AccessWatch } from "./access-watch.js";
-import { accessOf } from "./options/access-file.js";
-import type { SecurityOptions } from "./options/access-file.js";
-import { UsageError } from "../common/usage-error.js";
-import type { AuthServices } from "../security/auth-context.js";
-import { StartError } from "./start-error.js";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import { silentLogger } from "../observability/logger.ts";
+import type { Logger } from "../observability/logger.ts";
+import { Audit } from "../security/audit.ts";
+import type { AccessFacts } from "../service/explain/access-findings.ts";
+import type { ExpiringCertificate } from "../service/explain/findings.ts";
+import { credentialsWith } from "../wire/credentials.ts";
+import { TlsFiles } from "../wire/tls/tls-files.ts";
+import type { AccessWatch } from "./access-watch.ts";
+import { accessOf } from "./options/access-file.ts";
+import type { SecurityOptions } from "./options/access-file.ts";
+import { UsageError } from "../common/usage-error.ts";
+import type { AuthServices } from "../security/auth-context.ts";
+import { StartError } from "./start-error.ts";
 
 export interface Security {
   readonly guard: AuthServices;
@@ -54,7 +54,7 @@ export function openSecurity(
     async watchAccess() {
       const path = options.accessFile;
       if (access !== undefined && path !== undefined) {
-        const { AccessWatch } = await import("./access-watch.js");
+        const { AccessWatch } = await import("./access-watch.ts");
         watch ??= new AccessWatch({ access, path, clock, logger });
       }
       const stop = await watch?.start();

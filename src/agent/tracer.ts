@@ -5,11 +5,11 @@
  */
 import { readFileSync } from "node:fs";
 
-import type { Clock } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import { readTraceSettings } from "../observability/trace-settings.js";
-import type { Tracer } from "../observability/tracing.js";
-import type { GatewayOptions } from "./options/gateway-options.js";
+import type { Clock } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import { readTraceSettings } from "../observability/trace-settings.ts";
+import type { Tracer } from "../observability/tracing.ts";
+import type { GatewayOptions } from "./options/gateway-options.ts";
 
 /** How long a stopping node or gateway may take to send its last spans. */
 export const lastSpansMs = 1000;
@@ -28,6 +28,6 @@ export async function openTracer(
     warn: (warning) => logger.warn({ warning }, "option-ignored"),
   });
   if (settings === undefined) return undefined;
-  const { OtlpTracer } = await import("../observability/otlp-tracer.js");
+  const { OtlpTracer } = await import("../observability/otlp-tracer.ts");
   return new OtlpTracer({ settings, instance: nodeName, clock, logger });
 }

@@ -11,19 +11,19 @@ import {
   gatewayOptionKeys,
   gatewayOptions,
   nodeOptionKeys,
-} from "../agent/options/gateway-options.js";
-import { refuseExposure } from "../agent/options/open-server.js";
-import { optionTable } from "../agent/options/option-table.js";
-import { flagOf, gatewayListeners, nodeListeners, optionKeys } from "../agent/options/options.js";
-import { checkVariables } from "../agent/options/unknown-variables.js";
-import { UsageError } from "../common/usage-error.js";
-import { exitCodes } from "./process-context.js";
-import type { ProcessContext, Run } from "./process-context.js";
-import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.js";
-import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.js";
-import { runConfig } from "./proglog-node/config.js";
-import { addFlags, addNodeFlags, optionsFrom, readFlags } from "./proglog-node/node-flags.js";
-import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
+} from "../agent/options/gateway-options.ts";
+import { refuseExposure } from "../agent/options/open-server.ts";
+import { optionTable } from "../agent/options/option-table.ts";
+import { flagOf, gatewayListeners, nodeListeners, optionKeys } from "../agent/options/options.ts";
+import { checkVariables } from "../agent/options/unknown-variables.ts";
+import { UsageError } from "../common/usage-error.ts";
+import { exitCodes } from "./process-context.ts";
+import type { ProcessContext, Run } from "./process-context.ts";
+import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.ts";
+import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.ts";
+import { runConfig } from "./proglog-node/config.ts";
+import { addFlags, addNodeFlags, optionsFrom, readFlags } from "./proglog-node/node-flags.ts";
+import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.ts";
 import {
   messageOf,
   refuseHelpValues,
@@ -31,7 +31,7 @@ import {
   usageMessage,
   withPathsMarked,
   withPemJoined,
-} from "./usage.js";
+} from "./usage.ts";
 
 const columns = 80;
 
@@ -172,7 +172,7 @@ function addCommands(parser: Argv, { context, choose, isHelpAsked }: Decision): 
         const resolved = optionsFrom(split, context);
         refuseExposure(resolved.values, nodeListeners);
         choose(async () => {
-          const { start } = await import("./proglog-node/start.js");
+          const { start } = await import("./proglog-node/start.ts");
           return start(resolved, context);
         });
       },
@@ -199,7 +199,7 @@ function addCommands(parser: Argv, { context, choose, isHelpAsked }: Decision): 
         const options = gatewayOptions(resolved);
         refuseExposure(resolved.values, gatewayListeners);
         choose(async () => {
-          const { runGateway } = await import("./proglog-node/gateway.js");
+          const { runGateway } = await import("./proglog-node/gateway.ts");
           return runGateway(options, resolved.warnings, context);
         });
       },
@@ -211,7 +211,7 @@ function addCommands(parser: Argv, { context, choose, isHelpAsked }: Decision): 
       (split) => {
         const { slotsDir } = readFlags({ slotsDir: optionTable.slotsDir }, split);
         choose(async () => {
-          const { listSlots } = await import("./proglog-node/slots.js");
+          const { listSlots } = await import("./proglog-node/slots.ts");
           return listSlots(slotsDir, context);
         });
       },
@@ -258,7 +258,7 @@ function addTools(parser: Argv, { context, choose }: Decision): Argv {
         }),
       (split) => {
         choose(async () => {
-          const { inspect } = await import("./proglog-node/inspect.js");
+          const { inspect } = await import("./proglog-node/inspect.ts");
           return inspect(split.directory, context);
         });
       },

@@ -2,14 +2,14 @@
  * Everything that the commands of `proglog-node` need from their process. src/cli/proglog-node.ts
  * passes the real process, and tests pass their own objects. No command uses the process directly.
  */
-import type { GatewayOptions } from "../agent/options/gateway-options.js";
-import type { NodeOptions } from "../agent/options/options.js";
-import type { RunningGateway } from "../agent/running-gateway.js";
-import type { RunningNode } from "../agent/running-node.js";
-import type { Clock } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import type { LogTarget } from "./proglog-node/log-output.js";
-import type { StopRequest } from "./proglog-node/stop-request.js";
+import type { GatewayOptions } from "../agent/options/gateway-options.ts";
+import type { NodeOptions } from "../agent/options/options.ts";
+import type { RunningGateway } from "../agent/running-gateway.ts";
+import type { RunningNode } from "../agent/running-node.ts";
+import type { Clock } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { LogTarget } from "./proglog-node/log-output.ts";
+import type { StopRequest } from "./proglog-node/stop-request.ts";
 
 export interface ProcessContext {
   readonly env: Readonly<Record<string, string | undefined>>;

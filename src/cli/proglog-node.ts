@@ -11,16 +11,16 @@ import { createInterface } from "node:readline/promises";
 import { isatty } from "node:tty";
 import { fileURLToPath } from "node:url";
 
-import { containerMemoryBytes } from "../agent/options/memory.js";
-import { systemClock } from "../common/system.js";
-import { decodeText } from "../common/text/decode.js";
-import { version } from "../gen/version.js";
-import { runCommandLine } from "./command-line.js";
-import type { ProcessContext } from "./process-context.js";
-import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
-import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
-import { closeLostTerminals } from "./terminal-hangup.js";
-import { writeText } from "./terminal-text.js";
+import { containerMemoryBytes } from "../agent/options/memory.ts";
+import { systemClock } from "../common/system.ts";
+import { decodeText } from "../common/text/decode.ts";
+import { version } from "../gen/version.ts";
+import { runCommandLine } from "./command-line.ts";
+import type { ProcessContext } from "./process-context.ts";
+import { standardOutput, stopBlocking } from "./proglog-node/log-output.ts";
+import { hasTerminal, listenForStop } from "./proglog-node/stop-request.ts";
+import { closeLostTerminals } from "./terminal-hangup.ts";
+import { writeText } from "./terminal-text.ts";
 
 const root = new URL("../../", import.meta.url);
 const lastOutputMs = 1000;
@@ -90,11 +90,11 @@ const context: ProcessContext = {
   exit,
   nodeProgram: [process.execPath, fileURLToPath(new URL("bin/proglog-node.js", root))],
   startNode: async (options, logger, signal) => {
-    const { startNode } = await import("../agent/node.js");
+    const { startNode } = await import("../agent/node.ts");
     return startNode(options, logger, signal);
   },
   startGateway: async (options, logger) => {
-    const { startGateway } = await import("../agent/gateway.js");
+    const { startGateway } = await import("../agent/gateway.ts");
     return startGateway(options, logger);
   },
 };

@@ -9,16 +9,16 @@ import { fstatSync } from "node:fs";
 import { hostname } from "node:os";
 import { isatty } from "node:tty";
 
-import { systemClock, systemRandom } from "../common/system.js";
-import { version } from "../gen/version.js";
-import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
-import { runProglog } from "./proglog/command-line.js";
-import { errorLineOf } from "./proglog/error-line.js";
-import { exitCodes } from "./proglog/exit-codes.js";
-import type { ProglogContext } from "./proglog/process-context.js";
-import { standardOutput } from "./standard-output.js";
-import { closeLostTerminals } from "./terminal-hangup.js";
-import { clearLine, writeText } from "./terminal-text.js";
+import { systemClock, systemRandom } from "../common/system.ts";
+import { version } from "../gen/version.ts";
+import { hasTerminal, listenForStop } from "./proglog-node/stop-request.ts";
+import { runProglog } from "./proglog/command-line.ts";
+import { errorLineOf } from "./proglog/error-line.ts";
+import { exitCodes } from "./proglog/exit-codes.ts";
+import type { ProglogContext } from "./proglog/process-context.ts";
+import { standardOutput } from "./standard-output.ts";
+import { closeLostTerminals } from "./terminal-hangup.ts";
+import { clearLine, writeText } from "./terminal-text.ts";
 
 function complain(line: string): void {
   writeText(process.stderr, `proglog: ${line}\n`);
@@ -60,7 +60,7 @@ const context: ProglogContext = {
     process.exit(code);
   },
   connect: async (options) => {
-    const { Client } = await import("../client/client.js");
+    const { Client } = await import("../client/client.ts");
     return new Client(options);
   },
 };

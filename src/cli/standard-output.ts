@@ -8,7 +8,7 @@ import { fstatSync, fsyncSync, writeFileSync } from "node:fs";
 import { Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 
-import { escapeLines } from "./terminal-text.js";
+import { escapeLines } from "./terminal-text.ts";
 
 export interface StandardOutput {
   readonly stdout: Writable;

@@ -2,8 +2,8 @@
  * Error messages that `proglog-node` and `proglog` share: for wrong usage, and for anything that
  * was thrown.
  */
-import { UsageError } from "../common/usage-error.js";
-import { mayHoldSecret } from "../common/text/secret-text.js";
+import { UsageError } from "../common/usage-error.ts";
+import { mayHoldSecret } from "../common/text/secret-text.ts";
 
 /** Rewrites an error message of yargs in the style of proglog's own messages. */
 export function usageMessage(message: string): string {

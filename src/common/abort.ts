@@ -5,8 +5,8 @@
  * Programs often pass one signal to all their calls, and Node.js warns of a leak if a signal has
  * more than ten listeners. So all callers of `onAbort` share one listener.
  */
-import { ProglogError } from "./errors.js";
-import { SmallSet } from "./small-map.js";
+import { ProglogError } from "./errors.ts";
+import { SmallSet } from "./small-map.ts";
 
 interface Watch {
   readonly runs: SmallSet<() => void>;

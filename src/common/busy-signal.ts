@@ -5,8 +5,8 @@
  * A server is busy if its event loop has no idle time, or if a node has just told it so. Callers of
  * a gateway or a follower therefore hear of a busy leader too.
  */
-import { BusyLoop, saturated } from "./busy-loop.js";
-import type { Clock } from "./clock.js";
+import { BusyLoop, saturated } from "./busy-loop.ts";
+import type { Clock } from "./clock.ts";
 
 /** A client believes a mark for this long, because one of hundreds may hear nothing for seconds. */
 export const busyMemoryMs = 5000;

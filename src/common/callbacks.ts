@@ -5,8 +5,8 @@
  * Invariant: whatever such a function throws or rejects with, and whichever listeners it adds,
  * proglog goes on and the process neither ends nor freezes.
  */
-import type { Clock } from "./clock.js";
-import { formatValue } from "./format-value.js";
+import type { Clock } from "./clock.ts";
+import { formatValue } from "./format-value.ts";
 
 /**
  * Calls a function of the program, and doesn't wait for it.

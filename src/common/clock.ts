@@ -5,7 +5,7 @@
  * node decides by the cluster's time instead (`Replica#nowMs`). If a result must be the same on all
  * nodes, only the leader reads that time, and tells the others.
  */
-import { onAbort } from "./abort.js";
+import { onAbort } from "./abort.ts";
 
 /**
  * A timer that can be cancelled. `cancel` does nothing if the timer has already fired or been

@@ -2,7 +2,7 @@
  * Formats a wrong value for an error message, whatever its type. `JSON.stringify` alone returns
  * `undefined` for some values, and throws for others.
  */
-import { isPemBody, isPemText, withoutUrlSecrets } from "./text/secret-text.js";
+import { isPemBody, isPemText, withoutUrlSecrets } from "./text/secret-text.ts";
 
 const lengthMax = 200;
 

@@ -7,15 +7,15 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { erasedHeader, erasesKey, removedHeader } from "./api/cleaning/removal.js";
+import { erasedHeader, erasesKey, removedHeader } from "./api/cleaning/removal.ts";
 import {
   decodeRecord,
   encodeRecords,
   isHole,
   nextRecordPosition,
   recordAttributes,
-} from "./record.js";
-import type { RecordBatch } from "./record.js";
+} from "./record.ts";
+import type { RecordBatch } from "./record.ts";
 
 const nothing = Buffer.alloc(0);
 

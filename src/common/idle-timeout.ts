@@ -2,7 +2,7 @@
  * An idle timeout for large messages. It measures the time without data, so it doesn't abort a
  * message that is still arriving over a slow link.
  */
-import type { Clock, Timer } from "./clock.js";
+import type { Clock, Timer } from "./clock.ts";
 
 /** Fewer bytes than this may be only pings and headers. */
 export const dataBytesMin = 1024;

@@ -2,7 +2,7 @@
  * Says when something is worth logging again. It limits how often the same thing is logged, and how
  * many different things are logged, so that a lasting problem doesn't flood the log.
  */
-import type { Clock } from "./clock.js";
+import type { Clock } from "./clock.ts";
 
 /** The same name is reported at most once in this time. */
 const silenceMs = 60_000;

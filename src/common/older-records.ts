@@ -5,7 +5,7 @@
  * details gets no key instead of a binary one, the last text of each header, an empty value instead
  * of null, and no producer's time. Every other record keeps its bytes.
  */
-import { stubAt, withStubs } from "./holes.js";
+import { stubAt, withStubs } from "./holes.ts";
 import {
   decodeRecord,
   detailAttributes,
@@ -13,8 +13,8 @@ import {
   isHole,
   nextRecordPosition,
   slicesOf,
-} from "./record.js";
-import type { RecordBatch } from "./record.js";
+} from "./record.ts";
+import type { RecordBatch } from "./record.ts";
 
 /** The lowest value of `format` in a `ConsumeBatches` request that allows each feature. */
 export const recordEncodingFor = { details: 3, holes: 4 } as const;

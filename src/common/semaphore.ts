@@ -8,9 +8,9 @@
  * - A caller that needs more than `placesMax` gets its permits when none is taken.
  * - A caller whose wait fails holds nothing.
  */
-import { onAbort } from "./abort.js";
-import type { Clock } from "./clock.js";
-import { ProglogError } from "./errors.js";
+import { onAbort } from "./abort.ts";
+import type { Clock } from "./clock.ts";
+import { ProglogError } from "./errors.ts";
 
 export interface SemaphoreLimits {
   readonly placesMax: number;

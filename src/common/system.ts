@@ -8,9 +8,9 @@ import { performance } from "node:perf_hooks";
 import { nextTick } from "node:process";
 import { clearTimeout as clearReal, setTimeout as setReal } from "node:timers";
 
-import type { Clock, EventLoop } from "./clock.js";
-import type { Random } from "./random.js";
-import { WorkBudget } from "./work-budget.js";
+import type { Clock, EventLoop } from "./clock.ts";
+import type { Random } from "./random.ts";
+import { WorkBudget } from "./work-budget.ts";
 
 export const systemClock: Clock = {
   now: () => performance.now(),

@@ -11,7 +11,7 @@
  * Invariants: the callers of a lane continue in the order in which they asked. While anyone waits,
  * another turn is scheduled. No work starts in a turn that has reached the total.
  */
-import type { Clock } from "./clock.js";
+import type { Clock } from "./clock.ts";
 
 /** Maximum work of one lane in a turn, in units of about 10 µs. */
 const laneWorkMax = 1000;

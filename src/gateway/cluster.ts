@@ -4,7 +4,7 @@
  *
  * The gateway itself isn't a member, and has no id.
  */
-import { ProglogError } from "../common/errors.js";
+import { ProglogError } from "../common/errors.ts";
 import type {
   ClusterService,
   ClusterStatus,
@@ -16,16 +16,16 @@ import type {
   MemberStatus,
   NodeIdentity,
   Readiness,
-} from "../service/api.js";
-import { LeaderStatus } from "../service/cluster/leader-status.js";
-import type { MembershipHistory } from "../service/cluster/membership-history.js";
-import { explainAccess } from "../service/explain/access-findings.js";
-import type { AccessFacts } from "../service/explain/access-findings.js";
-import { askAll, combineExplanations } from "../service/explain/gather.js";
-import { counted } from "../service/explain/types.js";
-import type { Explanation } from "../service/explain/types.js";
-import type { PeerCalls } from "../service/peer-calls.js";
-import type { GatewayMembers } from "./members.js";
+} from "../service/api.ts";
+import { LeaderStatus } from "../service/cluster/leader-status.ts";
+import type { MembershipHistory } from "../service/cluster/membership-history.ts";
+import { explainAccess } from "../service/explain/access-findings.ts";
+import type { AccessFacts } from "../service/explain/access-findings.ts";
+import { askAll, combineExplanations } from "../service/explain/gather.ts";
+import { counted } from "../service/explain/types.ts";
+import type { Explanation } from "../service/explain/types.ts";
+import type { PeerCalls } from "../service/peer-calls.ts";
+import type { GatewayMembers } from "./members.ts";
 
 export interface GatewayClusterParts {
   readonly members: GatewayMembers;

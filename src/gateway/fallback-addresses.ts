@@ -11,10 +11,10 @@
  * address. So a gateway with that port keeps a fallback address that works, or it would pass
  * connections to itself.
  */
-import type { ClientChannels } from "../client/grpc/node-calls.js";
-import type { Clock } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import type { ClusterStatus } from "../service/api.js";
+import type { ClientChannels } from "../client/grpc/node-calls.ts";
+import type { Clock } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { ClusterStatus } from "../service/api.ts";
 
 const searchEveryMs = 1000;
 const answerMsMax = 1000;

@@ -5,22 +5,22 @@
  * gateway keeps what it has learnt about each log, so that requests for the same log share this
  * knowledge.
  */
-import { endOf } from "../client/grpc/consume/log-reads.js";
-import type { WhichLog } from "../client/grpc/node-calls.js";
-import type { In, Name, Out } from "../common/api/operations.js";
-import { ProglogError } from "../common/errors.js";
-import type { WorkBudget } from "../common/work-budget.js";
+import { endOf } from "../client/grpc/consume/log-reads.ts";
+import type { WhichLog } from "../client/grpc/node-calls.ts";
+import type { In, Name, Out } from "../common/api/operations.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { WorkBudget } from "../common/work-budget.ts";
 import type {
   LogDescription,
   LogService,
   LogsPage,
   LogsRequest,
   LogsService,
-} from "../service/api.js";
-import { KnownBounds } from "./known-bounds.js";
-import { GatewayReads } from "./reads.js";
-import { GatewayLog } from "./log.js";
-import type { GatewayLogParts } from "./log.js";
+} from "../service/api.ts";
+import { KnownBounds } from "./known-bounds.ts";
+import { GatewayReads } from "./reads.ts";
+import { GatewayLog } from "./log.ts";
+import type { GatewayLogParts } from "./log.ts";
 
 export interface GatewayLogsParts extends Omit<GatewayLogParts, "named" | "lane"> {
   readonly budget: WorkBudget;

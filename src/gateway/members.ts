@@ -10,22 +10,22 @@
  * later vote, the gateway starts over with a new object. Apart from votes, at most one status
  * request per address is in flight.
  */
-import type { KnownCluster } from "../client/core/cluster-rules.js";
-import type { ClientChannels } from "../client/grpc/node-calls.js";
-import type { ServerInfo } from "../client/core/cluster-admin.js";
-import { Members } from "../client/core/servers/members.js";
-import { linkedAbort } from "../common/abort.js";
-import { sleep } from "../common/clock.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import type { LeaderHint } from "../common/errors.js";
-import type { Random } from "../common/random.js";
-import type { Logger } from "../observability/logger.js";
-import type { ClusterStatus } from "../service/api.js";
-import { missingText } from "../service/leader.js";
-import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
-import { FallbackAddresses } from "./fallback-addresses.js";
-import { KnownBounds } from "./known-bounds.js";
+import type { KnownCluster } from "../client/core/cluster-rules.ts";
+import type { ClientChannels } from "../client/grpc/node-calls.ts";
+import type { ServerInfo } from "../client/core/cluster-admin.ts";
+import { Members } from "../client/core/servers/members.ts";
+import { linkedAbort } from "../common/abort.ts";
+import { sleep } from "../common/clock.ts";
+import type { Clock, Timer } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { LeaderHint } from "../common/errors.ts";
+import type { Random } from "../common/random.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { ClusterStatus } from "../service/api.ts";
+import { missingText } from "../service/leader.ts";
+import { isRefusal, withoutRefusal } from "../wire/call-errors.ts";
+import { FallbackAddresses } from "./fallback-addresses.ts";
+import { KnownBounds } from "./known-bounds.ts";
 
 export interface GatewayMembersOptions {
   /** Time between two status requests to a member. */

@@ -5,14 +5,14 @@
  *
  * Invariants: each try may last until the read's deadline. No try outlives the read.
  */
-import { withRetries } from "../client/core/retries.js";
-import type { Deadline, RetryParts, Try } from "../client/core/retries.js";
-import type { CallLimits } from "../client/grpc/node-calls.js";
-import { linkedAbort } from "../common/abort.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { lateError, withDeadlineExtension } from "../wire/call-options.js";
-import type { WatchLate } from "../wire/call-options.js";
+import { withRetries } from "../client/core/retries.ts";
+import type { Deadline, RetryParts, Try } from "../client/core/retries.ts";
+import type { CallLimits } from "../client/grpc/node-calls.ts";
+import { linkedAbort } from "../common/abort.ts";
+import type { Clock, Timer } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import { lateError, withDeadlineExtension } from "../wire/call-options.ts";
+import type { WatchLate } from "../wire/call-options.ts";
 
 export interface OverlapParts extends RetryParts {
   /** False if the member doesn't answer status requests either, so waiting for it is useless. */

@@ -4,17 +4,17 @@
  *
  * Invariant: a gateway never waits out an outage. It fails, and leaves the waiting to its caller.
  */
-import { RangeReader } from "../client/core/consumers/range-reader.js";
-import type { RelayRules } from "../client/core/consumers/range-reader.js";
-import type { Range } from "../client/core/log-base.js";
-import type { Deadline } from "../client/core/retries.js";
-import { LogReads } from "../client/grpc/consume/log-reads.js";
-import type { Ask, ReadParts } from "../client/grpc/consume/log-reads.js";
-import type { ProglogError } from "../common/errors.js";
-import type { RecordBatch } from "../common/record.js";
-import { isRefusal } from "../wire/call-errors.js";
-import type { GatewayMembers } from "./members.js";
-import { withOverlappingTries } from "./overlapping-tries.js";
+import { RangeReader } from "../client/core/consumers/range-reader.ts";
+import type { RelayRules } from "../client/core/consumers/range-reader.ts";
+import type { Range } from "../client/core/log-base.ts";
+import type { Deadline } from "../client/core/retries.ts";
+import { LogReads } from "../client/grpc/consume/log-reads.ts";
+import type { Ask, ReadParts } from "../client/grpc/consume/log-reads.ts";
+import type { ProglogError } from "../common/errors.ts";
+import type { RecordBatch } from "../common/record.ts";
+import { isRefusal } from "../wire/call-errors.ts";
+import type { GatewayMembers } from "./members.ts";
+import { withOverlappingTries } from "./overlapping-tries.ts";
 
 export interface GatewayReadsParts extends Omit<ReadParts, "servers"> {
   readonly members: GatewayMembers;

@@ -16,15 +16,15 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import type { AddressInfo, Server, Socket } from "node:net";
 
-import type { Clock, Timer } from "../common/clock.js";
-import { LogThrottle } from "../common/log-throttle.js";
-import type { Logger } from "../observability/logger.js";
-import { requireAddress } from "../wire/addresses.js";
-import type { Address } from "../wire/addresses.js";
-import type { Protection } from "../wire/anonymous-probe.js";
-import { MemberProtection } from "./member-protection.js";
-import type { MemberProtectionParts } from "./member-protection.js";
-import type { GatewayMembers, Upstream } from "./members.js";
+import type { Clock, Timer } from "../common/clock.ts";
+import { LogThrottle } from "../common/log-throttle.ts";
+import type { Logger } from "../observability/logger.ts";
+import { requireAddress } from "../wire/addresses.ts";
+import type { Address } from "../wire/addresses.ts";
+import type { Protection } from "../wire/anonymous-probe.ts";
+import { MemberProtection } from "./member-protection.ts";
+import type { MemberProtectionParts } from "./member-protection.ts";
+import type { GatewayMembers, Upstream } from "./members.ts";
 
 export interface RpcProxyParts {
   /** The members of the cluster that the gateway serves now. */

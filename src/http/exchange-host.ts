@@ -2,24 +2,24 @@
  * What all exchanges (exchange.ts) of one HTTP server share: the services that they use, and the
  * limits for all clients together.
  */
-import type { Call } from "../common/api/operations.js";
-import { BusySignal } from "../common/busy-signal.js";
-import type { Clock } from "../common/clock.js";
-import { Semaphore } from "../common/semaphore.js";
-import type { WorkBudget } from "../common/work-budget.js";
-import type { Logger } from "../observability/logger.js";
-import type { Tracer } from "../observability/tracing.js";
-import type { AuthServices } from "../security/auth-context.js";
-import type { ClusterService, LogsService } from "../service/api.js";
-import type { Context } from "../service/handlers.js";
-import { ReaderMemory } from "../service/readers/reader-memory.js";
-import { ColdReadPermits } from "../service/records/read-permits.js";
-import { StreamPermits, StreamRefusals } from "../service/records/stream-permits.js";
-import { Tails } from "../service/records/tails.js";
-import type { HttpOptions } from "./options.js";
-import { AppendSlots } from "./request/append-slots.js";
-import { Budget } from "./request/budget.js";
-import { LentAppends } from "./routes/lent-appends.js";
+import type { Call } from "../common/api/operations.ts";
+import { BusySignal } from "../common/busy-signal.ts";
+import type { Clock } from "../common/clock.ts";
+import { Semaphore } from "../common/semaphore.ts";
+import type { WorkBudget } from "../common/work-budget.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Tracer } from "../observability/tracing.ts";
+import type { AuthServices } from "../security/auth-context.ts";
+import type { ClusterService, LogsService } from "../service/api.ts";
+import type { Context } from "../service/handlers.ts";
+import { ReaderMemory } from "../service/readers/reader-memory.ts";
+import { ColdReadPermits } from "../service/records/read-permits.ts";
+import { StreamPermits, StreamRefusals } from "../service/records/stream-permits.ts";
+import { Tails } from "../service/records/tails.ts";
+import type { HttpOptions } from "./options.ts";
+import { AppendSlots } from "./request/append-slots.ts";
+import { Budget } from "./request/budget.ts";
+import { LentAppends } from "./routes/lent-appends.ts";
 
 /** The node's metrics, as text. */
 export type MetricsSource = () => Promise<{

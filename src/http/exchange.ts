@@ -8,26 +8,26 @@
  */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 
-import { operations, waitMsOf } from "../common/api/operations.js";
-import type { In, Name, Out } from "../common/api/operations.js";
-import { assert } from "../common/assert.js";
-import type { Caller } from "../common/caller.js";
-import type { Timer } from "../common/clock.js";
-import { noteDiscard } from "../common/discards.js";
-import { ProglogError, stopping } from "../common/errors.js";
-import { callWork } from "../common/work-budget.js";
-import type { Lane } from "../common/work-budget.js";
-import type { Span } from "../observability/tracing.js";
-import { unknownLog } from "../replica/refusals.js";
-import type { Right } from "../security/access.js";
-import { AuthContext } from "../security/auth-context.js";
-import type { LogScope } from "../security/log-scope.js";
-import type { LogService, ReadOptions } from "../service/api.js";
-import { defaultLogName } from "../state-machine/log-table.js";
-import type { ExchangeHost } from "./exchange-host.js";
-import { allowReading } from "./request/cors.js";
-import { splitTokens } from "./request/query-token.js";
-import { compressed, gzipBytesMin, shouldCompress } from "./response/gzip.js";
+import { operations, waitMsOf } from "../common/api/operations.ts";
+import type { In, Name, Out } from "../common/api/operations.ts";
+import { assert } from "../common/assert.ts";
+import type { Caller } from "../common/caller.ts";
+import type { Timer } from "../common/clock.ts";
+import { noteDiscard } from "../common/discards.ts";
+import { ProglogError, stopping } from "../common/errors.ts";
+import { callWork } from "../common/work-budget.ts";
+import type { Lane } from "../common/work-budget.ts";
+import type { Span } from "../observability/tracing.ts";
+import { unknownLog } from "../replica/refusals.ts";
+import type { Right } from "../security/access.ts";
+import { AuthContext } from "../security/auth-context.ts";
+import type { LogScope } from "../security/log-scope.ts";
+import type { LogService, ReadOptions } from "../service/api.ts";
+import { defaultLogName } from "../state-machine/log-table.ts";
+import type { ExchangeHost } from "./exchange-host.ts";
+import { allowReading } from "./request/cors.ts";
+import { splitTokens } from "./request/query-token.ts";
+import { compressed, gzipBytesMin, shouldCompress } from "./response/gzip.ts";
 
 /** The client has closed its connection, so an answer would reach nobody. */
 export class ClientGoneError extends Error {

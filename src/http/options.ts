@@ -4,7 +4,7 @@
  * Invariant: every resource that a client can use up has a limit here, and no limit can be turned
  * off.
  */
-import { invalid } from "../common/errors.js";
+import { invalid } from "../common/errors.ts";
 
 export interface HttpOptions {
   /** Maximum size of a record, with its value, key and headers. */

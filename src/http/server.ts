@@ -11,23 +11,23 @@ import { Socket } from "node:net";
 import type { AddressInfo, DropArgument } from "node:net";
 import type { Duplex } from "node:stream";
 
-import type { Caller } from "../common/caller.js";
-import { ProglogError, stopping } from "../common/errors.js";
-import { callWork } from "../common/work-budget.js";
-import type { TlsFiles } from "../wire/tls/tls-files.js";
-import { tlsByte, TlsListener } from "../wire/tls/tls-listener.js";
-import { createHost } from "./exchange-host.js";
-import type { ExchangeHost, HttpServices } from "./exchange-host.js";
-import { addPosition, ClientGoneError, Exchange } from "./exchange.js";
-import { resolveHttpOptions } from "./options.js";
-import type { GivenHttpOptions } from "./options.js";
-import { hostRefusal } from "./request/allowed-hosts.js";
-import { preflightHeaders } from "./request/cors.js";
-import { headRefusal, TransferCodingError } from "./request/head-checks.js";
-import { traceIdOf } from "./request/request-span.js";
-import { problemAnswer } from "./response/problem.js";
-import { MethodNotAllowedError, RouteTable } from "./routes/route-table.js";
-import { routes } from "./routes/routes.js";
+import type { Caller } from "../common/caller.ts";
+import { ProglogError, stopping } from "../common/errors.ts";
+import { callWork } from "../common/work-budget.ts";
+import type { TlsFiles } from "../wire/tls/tls-files.ts";
+import { tlsByte, TlsListener } from "../wire/tls/tls-listener.ts";
+import { createHost } from "./exchange-host.ts";
+import type { ExchangeHost, HttpServices } from "./exchange-host.ts";
+import { addPosition, ClientGoneError, Exchange } from "./exchange.ts";
+import { resolveHttpOptions } from "./options.ts";
+import type { GivenHttpOptions } from "./options.ts";
+import { hostRefusal } from "./request/allowed-hosts.ts";
+import { preflightHeaders } from "./request/cors.ts";
+import { headRefusal, TransferCodingError } from "./request/head-checks.ts";
+import { traceIdOf } from "./request/request-span.ts";
+import { problemAnswer } from "./response/problem.ts";
+import { MethodNotAllowedError, RouteTable } from "./routes/route-table.ts";
+import { routes } from "./routes/routes.ts";
 
 export interface HttpServerSettings extends HttpServices {
   /** Without it, the server serves only unencrypted HTTP. */

@@ -2,13 +2,13 @@
  * Defines an API of Kafka's protocol: the schemas of its messages, and a handler. A handler
  * knows nothing about sockets, and a connection knows nothing about single APIs.
  */
-import type { Clock } from "../common/clock.js";
-import type { Random } from "../common/random.js";
-import type { WorkBudget } from "../common/work-budget.js";
-import type { Logger } from "../observability/logger.js";
-import type { Tracer } from "../observability/tracing.js";
-import type { Right } from "../security/access.js";
-import type { Tables } from "./wire/messages.js";
+import type { Clock } from "../common/clock.ts";
+import type { Random } from "../common/random.ts";
+import type { WorkBudget } from "../common/work-budget.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Tracer } from "../observability/tracing.ts";
+import type { Right } from "../security/access.ts";
+import type { Tables } from "./wire/messages.ts";
 
 /** A member of the cluster, as Kafka's clients know it. */
 export interface Broker {

@@ -4,13 +4,13 @@
  * Handlers also check permissions to filter lists. So a request counts as refused only if its
  * answer says so.
  */
-import { ProglogError } from "../common/errors.js";
-import type { Right } from "../security/access.js";
-import type { AuditEvent } from "../security/audit.js";
-import type { Permissions } from "../security/permissions.js";
-import { hasCode } from "./retried-codes.js";
-import type { Session } from "./session.js";
-import { codes } from "./wire/codes.js";
+import { ProglogError } from "../common/errors.ts";
+import type { Right } from "../security/access.ts";
+import type { AuditEvent } from "../security/audit.ts";
+import type { Permissions } from "../security/permissions.ts";
+import { hasCode } from "./retried-codes.ts";
+import type { Session } from "./session.ts";
+import { codes } from "./wire/codes.ts";
 
 const refusals: ReadonlySet<number> = new Set([
   codes.topicAuthorizationFailed,

@@ -9,18 +9,18 @@
 import { setMaxListeners } from "node:events";
 import type { Duplex } from "node:stream";
 
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { callWork } from "../common/work-budget.js";
-import type { Lane } from "../common/work-budget.js";
-import type { Api, KafkaCall } from "./api.js";
-import { CallAudit } from "./call-audit.js";
-import { Input } from "./input.js";
-import type { SharedMemory } from "./memory.js";
-import type { Session, SessionApi } from "./session.js";
-import { bytesOf, decodeRequest, encodeResponse, produceKey } from "./wire/messages.js";
-import type { Decoded } from "./wire/messages.js";
-import { MalformedError } from "./wire/reader.js";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import { callWork } from "../common/work-budget.ts";
+import type { Lane } from "../common/work-budget.ts";
+import type { Api, KafkaCall } from "./api.ts";
+import { CallAudit } from "./call-audit.ts";
+import { Input } from "./input.ts";
+import type { SharedMemory } from "./memory.ts";
+import type { Session, SessionApi } from "./session.ts";
+import { bytesOf, decodeRequest, encodeResponse, produceKey } from "./wire/messages.ts";
+import type { Decoded } from "./wire/messages.ts";
+import { MalformedError } from "./wire/reader.ts";
 
 /** Why the node has closed a connection. */
 export type CloseCause =

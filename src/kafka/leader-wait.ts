@@ -2,10 +2,10 @@
  * Lets an admin call wait out an election or a slow leader. Most clients don't retry such a call,
  * so a late answer is better than an error.
  */
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import type { ReplicatedLogs } from "../service/logs/replicated-logs.js";
-import { waitFor } from "../service/waiting.js";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import type { ReplicatedLogs } from "../service/logs/replicated-logs.ts";
+import { waitFor } from "../service/waiting.ts";
 
 export interface LeaderWaitParts {
   readonly services: { readonly logs: Pick<ReplicatedLogs, "confirm"> };

@@ -3,7 +3,7 @@
  *
  * Invariant: a holder never waits for more of the same memory, so the queue always moves.
  */
-import { Semaphore } from "../common/semaphore.js";
+import { Semaphore } from "../common/semaphore.ts";
 
 /** Each permit is a byte. The limit on connections bounds the queue. */
 export class SharedMemory extends Semaphore {

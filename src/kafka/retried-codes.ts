@@ -8,9 +8,9 @@
  * librdkafka retries no admin call, and kafkajs only a few. So those handlers first wait for the
  * leader (leader-wait.ts), and their rows have what Java retries.
  */
-import type { Api } from "./api.js";
-import { codes } from "./wire/codes.js";
-import type { CodeName } from "./wire/codes.js";
+import type { Api } from "./api.ts";
+import { codes } from "./wire/codes.ts";
+import type { CodeName } from "./wire/codes.ts";
 
 const temporaryNames = [
   "leaderNotAvailable",

@@ -10,16 +10,16 @@
  *
  * Invariant: a failed SASL exchange is final, so each guess of a token costs a new connection.
  */
-import type { Caller } from "../common/caller.js";
-import { bearerOf } from "../security/access.js";
-import type { Right } from "../security/access.js";
-import { AuthContext } from "../security/auth-context.js";
-import type { AuthServices } from "../security/auth-context.js";
-import type { LogScope } from "../security/log-scope.js";
-import { codes, noFailure } from "./wire/codes.js";
-import type { Failure } from "./wire/codes.js";
-import { apiVersionsKey } from "./wire/messages.js";
-import type { Tables } from "./wire/messages.js";
+import type { Caller } from "../common/caller.ts";
+import { bearerOf } from "../security/access.ts";
+import type { Right } from "../security/access.ts";
+import { AuthContext } from "../security/auth-context.ts";
+import type { AuthServices } from "../security/auth-context.ts";
+import type { LogScope } from "../security/log-scope.ts";
+import { codes, noFailure } from "./wire/codes.ts";
+import type { Failure } from "./wire/codes.ts";
+import { apiVersionsKey } from "./wire/messages.ts";
+import type { Tables } from "./wire/messages.ts";
 import {
   bytes,
   fixed,
@@ -31,7 +31,7 @@ import {
   since,
   string,
   struct,
-} from "./wire/types.js";
+} from "./wire/types.ts";
 
 const mechanisms = ["PLAIN", "OAUTHBEARER"];
 const usedRights = ["read", "write", "admin"] as const;

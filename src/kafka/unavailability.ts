@@ -5,7 +5,7 @@
  * that is cut off, removed or far behind must look like a broker that is down. An ordinary election
  * must not count, and a leader is unavailable only if it's outvoted.
  */
-import type { Clock } from "../common/clock.js";
+import type { Clock } from "../common/clock.ts";
 
 export interface UnavailabilitySources {
   /** True if this node leads, or knows its leader and keeps up with it. */

@@ -7,13 +7,13 @@
  * leader heard doesn't count, and a new member gets the same time to make contact. If this node's
  * process is suspended, the time starts from zero for all members when the process resumes.
  */
-import type { Clock } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import type { NodeId, RaftStatus } from "../raft/index.js";
-import type { Replica } from "../replica/replica.js";
-import type { Transport } from "../replica/transport.js";
-import { nextChanges } from "./voters.js";
-import type { VoterRules } from "./voters.js";
+import type { Clock } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { NodeId, RaftStatus } from "../raft/index.ts";
+import type { Replica } from "../replica/replica.ts";
+import type { Transport } from "../replica/transport.ts";
+import { nextChanges } from "./voters.ts";
+import type { VoterRules } from "./voters.ts";
 
 export interface AutopilotParts {
   readonly replica: Pick<Replica, "status" | "changeConfiguration" | "background">;

@@ -22,13 +22,13 @@
  * Nodes that never exchanged a message can't know of each other. So discovery must link all new
  * nodes, directly or through others, before `settleMs` is over.
  */
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import type { Random } from "../common/random.js";
-import type { Logger } from "../observability/logger.js";
-import type { Member } from "../raft/index.js";
-import type { FormAnswer, FormRequest } from "../service/api.js";
-import type { FormationState, Pledge } from "../storage/identity.js";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import type { Random } from "../common/random.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Member } from "../raft/index.ts";
+import type { FormAnswer, FormRequest } from "../service/api.ts";
+import type { FormationState, Pledge } from "../storage/identity.ts";
 
 export interface FormationParts {
   readonly clock: Clock;

@@ -6,11 +6,11 @@
  *
  * Invariant: an address that doesn't answer, or whose node has no cluster yet, never stops a node.
  */
-import type { Clock, Timer } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import type { Member } from "../raft/index.js";
-import type { NodeIdentity } from "../service/api.js";
-import { waitFor } from "../service/waiting.js";
+import type { Clock, Timer } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Member } from "../raft/index.ts";
+import type { NodeIdentity } from "../service/api.ts";
+import { waitFor } from "../service/waiting.ts";
 
 export interface JoinCheckParts {
   readonly clock: Clock;

@@ -11,13 +11,13 @@
  * will come back. A node that was a member waits for these members indefinitely. Any other node
  * waits for a minute.
  */
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { backoffMs } from "../common/random.js";
-import type { Random } from "../common/random.js";
-import type { Logger } from "../observability/logger.js";
-import type { Member } from "../raft/index.js";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import { backoffMs } from "../common/random.ts";
+import type { Random } from "../common/random.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Member } from "../raft/index.ts";
 
 export interface JoinParts {
   readonly clock: Clock;

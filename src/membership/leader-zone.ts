@@ -7,17 +7,17 @@
  * Invariant: the target would stay the leader, because its own option names its zone or is unset.
  * So leadership can't bounce between nodes whose options differ.
  */
-import { withTimeout } from "../common/abort.js";
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import type { Logger } from "../observability/logger.js";
-import type { NodeId } from "../raft/index.js";
-import type { Replica } from "../replica/replica.js";
-import type { NodeInfo } from "../replica/transport.js";
-import type { PlacementFacts } from "../service/explain/placement-findings.js";
-import type { FindingCode } from "../service/explain/types.js";
-import type { PeerCalls } from "../service/peer-calls.js";
+import { withTimeout } from "../common/abort.ts";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { NodeId } from "../raft/index.ts";
+import type { Replica } from "../replica/replica.ts";
+import type { NodeInfo } from "../replica/transport.ts";
+import type { PlacementFacts } from "../service/explain/placement-findings.ts";
+import type { FindingCode } from "../service/explain/types.ts";
+import type { PeerCalls } from "../service/peer-calls.ts";
 
 export interface LeaderZoneParts {
   readonly replica: Replica;

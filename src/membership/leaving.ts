@@ -3,9 +3,9 @@
  * stops. The node repeats the request until it succeeds, is refused, or time runs out. If the node
  * isn't removed, it stops anyway, and stays a member.
  */
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
 
 export interface LeavingParts {
   readonly clock: Clock;

@@ -6,25 +6,25 @@
  * doesn't ask for membership any more. A node relies on another node's list of the members only
  * until its own log names members.
  */
-import type { Call } from "../common/api/operations.js";
-import { assert } from "../common/assert.js";
-import { setRoutineTimer } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import type { Random } from "../common/random.js";
-import type { Logger } from "../observability/logger.js";
-import type { Member } from "../raft/index.js";
-import type { Replica } from "../replica/replica.js";
-import { everyLog } from "../security/log-scope.js";
-import type { FormAnswer, FormRequest } from "../service/api.js";
-import type { Cluster } from "../service/cluster/cluster.js";
-import type { Context } from "../service/handlers.js";
-import type { PeerCalls } from "../service/peer-calls.js";
-import type { FormationState, Identity } from "../storage/identity.js";
-import { Formation } from "./formation.js";
-import { join } from "./joining.js";
-import type { Joined } from "./joining.js";
-import { leave } from "./leaving.js";
+import type { Call } from "../common/api/operations.ts";
+import { assert } from "../common/assert.ts";
+import { setRoutineTimer } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Random } from "../common/random.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Member } from "../raft/index.ts";
+import type { Replica } from "../replica/replica.ts";
+import { everyLog } from "../security/log-scope.ts";
+import type { FormAnswer, FormRequest } from "../service/api.ts";
+import type { Cluster } from "../service/cluster/cluster.ts";
+import type { Context } from "../service/handlers.ts";
+import type { PeerCalls } from "../service/peer-calls.ts";
+import type { FormationState, Identity } from "../storage/identity.ts";
+import { Formation } from "./formation.ts";
+import { join } from "./joining.ts";
+import type { Joined } from "./joining.ts";
+import { leave } from "./leaving.ts";
 
 const membershipCheckMs = 1000;
 /** After this many checks without a leader, a node asks whether it's still a member. */

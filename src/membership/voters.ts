@@ -15,7 +15,7 @@ import type {
   Member,
   NodeId,
   RaftStatus,
-} from "../raft/index.js";
+} from "../raft/index.ts";
 
 /** Returns a member's zone, or undefined if it has no such tag. */
 export type ZoneOf = (id: NodeId) => string | undefined;

@@ -4,8 +4,8 @@
  * A gateway doesn't count appends and records, because the nodes do that already. A test compares
  * docs/reference/metrics.md with this file.
  */
-import { securityGauges, MetricsPage } from "./gauges.js";
-import type { AccessReading, GaugeTable } from "./gauges.js";
+import { securityGauges, MetricsPage } from "./gauges.ts";
+import type { AccessReading, GaugeTable } from "./gauges.ts";
 
 /** The current state of the cluster, as the gateway sees it. */
 export interface GatewayReading extends AccessReading {

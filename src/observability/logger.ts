@@ -4,7 +4,7 @@
  * process-logger.ts implements the interface. That file is separate because it imports pino, which
  * takes a while to load.
  */
-import { callSafely, printFirstError } from "../common/callbacks.js";
+import { callSafely, printFirstError } from "../common/callbacks.ts";
 
 /** Log levels, from the most detailed to none. */
 export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;

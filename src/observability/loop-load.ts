@@ -4,7 +4,7 @@
  * Each sample counts the same, however late its timer fired. So a single long turn, or a process
  * that was suspended, never looks like lasting load.
  */
-import type { Clock, Timer } from "../common/clock.js";
+import type { Clock, Timer } from "../common/clock.ts";
 
 const sampleMs = 5000;
 const sampleCount = 6;

@@ -33,13 +33,13 @@ import {
   TracerProvider,
 } from "@opentelemetry/sdk-trace";
 
-import type { Clock } from "../common/clock.js";
-import { formatTraceparent, parseTraceparent, tracesMax } from "../common/traceparent.js";
-import type { TraceContext } from "../common/traceparent.js";
-import type { Logger } from "./logger.js";
-import type { ExportSettings, TraceSettings } from "./trace-settings.js";
-import { combineSpans } from "./tracing.js";
-import type { Span, SpanAttributes, TracedRequest, Tracer } from "./tracing.js";
+import type { Clock } from "../common/clock.ts";
+import { formatTraceparent, parseTraceparent, tracesMax } from "../common/traceparent.ts";
+import type { TraceContext } from "../common/traceparent.ts";
+import type { Logger } from "./logger.ts";
+import type { ExportSettings, TraceSettings } from "./trace-settings.ts";
+import { combineSpans } from "./tracing.ts";
+import type { Span, SpanAttributes, TracedRequest, Tracer } from "./tracing.ts";
 
 export interface OtlpTracerParts {
   readonly settings: TraceSettings;

@@ -9,8 +9,8 @@
 import { pino } from "pino";
 import type { DestinationStream, Logger as PinoLogger } from "pino";
 
-import type { Clock } from "../common/clock.js";
-import type { LogLevel, ProcessLogger } from "./logger.js";
+import type { Clock } from "../common/clock.ts";
+import type { LogLevel, ProcessLogger } from "./logger.ts";
 
 /** Rewrites a line of JSON. */
 export type LineFormat = (line: string) => string;

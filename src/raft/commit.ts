@@ -9,9 +9,9 @@
  * Invariant: commitIndex never falls. It rises only to an index that a quorum has matched, or that
  * a leader has reported as committed.
  */
-import { assert, present } from "../common/assert.js";
-import { quorumValue } from "./quorum.js";
-import type { RaftState } from "./state.js";
+import { assert, present } from "../common/assert.ts";
+import { quorumValue } from "./quorum.ts";
+import type { RaftState } from "./state.ts";
 
 /**
  * Leader: commits what is durable on a quorum.

@@ -9,17 +9,17 @@
  *
  * Invariant: two consecutive configurations differ in at most one voter.
  */
-import { assert, assertNever } from "../common/assert.js";
-import { hasCommittedInTerm } from "./commit.js";
-import type { ConfigurationChange, Refusal } from "./effects.js";
-import type { Configuration, Member, NodeId } from "./message.js";
-import { hasQuorum } from "./quorum.js";
-import { maybeConfirmRound } from "./read-index.js";
-import { broadcastAppend, followConfiguration } from "./replication.js";
-import { becomeFollower } from "./roles.js";
-import { isIn } from "./state.js";
-import type { RaftState } from "./state.js";
-import { furthestVoter, sendTimeoutNow } from "./transfer.js";
+import { assert, assertNever } from "../common/assert.ts";
+import { hasCommittedInTerm } from "./commit.ts";
+import type { ConfigurationChange, Refusal } from "./effects.ts";
+import type { Configuration, Member, NodeId } from "./message.ts";
+import { hasQuorum } from "./quorum.ts";
+import { maybeConfirmRound } from "./read-index.ts";
+import { broadcastAppend, followConfiguration } from "./replication.ts";
+import { becomeFollower } from "./roles.ts";
+import { isIn } from "./state.ts";
+import type { RaftState } from "./state.ts";
+import { furthestVoter, sendTimeoutNow } from "./transfer.ts";
 
 /** Leader: appends the changed configuration, or says why it can't. */
 export function handleChange(state: RaftState, id: number, change: ConfigurationChange): void {

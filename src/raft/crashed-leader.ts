@@ -6,8 +6,8 @@
  * The report may be a false alarm, so only timers change. Any message from the leader undoes it,
  * the early campaign starts with the usual pre-vote, and it doesn't postpone the regular campaign.
  */
-import type { NodeId } from "./message.js";
-import type { RaftState } from "./state.js";
+import type { NodeId } from "./message.ts";
+import type { RaftState } from "./state.ts";
 
 /** The heartbeat interval. It grows with the election timeout, even if only that was raised. */
 function intervalTicks({ options }: RaftState): number {

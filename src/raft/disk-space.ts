@@ -7,9 +7,9 @@
  *
  * A peer that reports no number has plenty of space.
  */
-import type { NodeId } from "./message.js";
-import { hasQuorum } from "./quorum.js";
-import type { RaftState } from "./state.js";
+import type { NodeId } from "./message.ts";
+import { hasQuorum } from "./quorum.ts";
+import type { RaftState } from "./state.ts";
 
 /** Returns how many spare bytes a voter needs if its log ends at `matchIndex`. */
 export type NeededBytes = (matchIndex: number) => number;

@@ -14,7 +14,7 @@
  *    checkpoint covers only entries that are durable on this node.
  * 4. A failed persist is fatal. The host reports `ioFailed` and sends nothing more.
  */
-import type { Configuration, Entry, HardState, Member, Message, NodeId } from "./message.js";
+import type { Configuration, Entry, HardState, Member, Message, NodeId } from "./message.ts";
 
 /** Why the core refused a request. */
 export type Refusal =

@@ -10,17 +10,17 @@
  * while it runs the pre-vote for the next term, and a voter that is still syncing its vote rejects
  * that pre-vote.
  */
-import { assert } from "../common/assert.js";
-import { yieldTurn } from "./crashed-leader.js";
-import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.js";
-import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.js";
-import { hasQuorum } from "./quorum.js";
-import { appendNoop, followConfiguration } from "./replication.js";
-import { becomeFollower, rejectForwardedReads } from "./roles.js";
-import { checkCommits, adoptSlowLeaderCount, isYielding, slowLeaderCount } from "./slow-commits.js";
-import { isIn } from "./state.js";
-import type { RaftState } from "./state.js";
-import { checkStickyVoters } from "./sticky-voters.js";
+import { assert } from "../common/assert.ts";
+import { yieldTurn } from "./crashed-leader.ts";
+import { checkFitness, hearsLeader, isDiskStalled, wantsOtherLeader } from "./fitness.ts";
+import type { NodeId, TimeoutNow, VoteRequest, VoteResponse } from "./message.ts";
+import { hasQuorum } from "./quorum.ts";
+import { appendNoop, followConfiguration } from "./replication.ts";
+import { becomeFollower, rejectForwardedReads } from "./roles.ts";
+import { checkCommits, adoptSlowLeaderCount, isYielding, slowLeaderCount } from "./slow-commits.ts";
+import { isIn } from "./state.ts";
+import type { RaftState } from "./state.ts";
+import { checkStickyVoters } from "./sticky-voters.ts";
 
 /**
  * Leader stickiness. A node is "sticky" if it is the leader, or has recently heard from a leader

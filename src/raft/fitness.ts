@@ -12,12 +12,12 @@
  * than the leader. It must have had no problem for a while, and an idle follower must first show
  * that its disk works.
  */
-import { leaderSilenceTicks } from "./crashed-leader.js";
-import { isFull } from "./disk-space.js";
-import type { RoleCause } from "./effects.js";
-import type { Fitness, NodeId } from "./message.js";
-import { hasQuorum } from "./quorum.js";
-import type { RaftState } from "./state.js";
+import { leaderSilenceTicks } from "./crashed-leader.ts";
+import { isFull } from "./disk-space.ts";
+import type { RoleCause } from "./effects.ts";
+import type { Fitness, NodeId } from "./message.ts";
+import { hasQuorum } from "./quorum.ts";
+import type { RaftState } from "./state.ts";
 
 /** Durations, as multiples of the election timeout. */
 const timeouts = {

@@ -6,9 +6,9 @@
  * same). The checks include the invariants I5, I8 and I9 of docs/internals/simulator.md. The
  * simulator also checks I8 across restarts.
  */
-import { assert } from "../common/assert.js";
-import type { NodeId } from "./message.js";
-import type { RaftState, Role } from "./state.js";
+import { assert } from "../common/assert.ts";
+import type { NodeId } from "./message.ts";
+import type { RaftState, Role } from "./state.ts";
 
 /** The state before a step, to compare with the state after it. */
 export interface Watermark {

@@ -8,8 +8,8 @@
  * Invariants: snapshotIndex <= cachedFrom - 1 <= lastIndex. Terms never fall along the log. A
  * committed entry is never truncated; the caller asserts this, because it knows commitIndex.
  */
-import { assert, present } from "../common/assert.js";
-import type { Entry } from "./message.js";
+import { assert, present } from "../common/assert.ts";
+import type { Entry } from "./message.ts";
 
 /** A run of entries with the same term, from `index` up to the next run. */
 export interface TermRun {

@@ -11,8 +11,8 @@
  * Invariants: matchIndex < nextIndex. matchIndex starts at 0, never at a guess, and never falls.
  * The messages in flight exceed their limits by at most one message.
  */
-import { assert } from "../common/assert.js";
-import type { Fitness } from "./message.js";
+import { assert } from "../common/assert.ts";
+import type { Fitness } from "./message.ts";
 
 export type ProgressState = "probe" | "replicate" | "snapshot";
 

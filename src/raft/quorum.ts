@@ -3,7 +3,7 @@
  *
  * Invariant: any two sets that `hasQuorum` accepts for the same voters have a voter in common.
  */
-import type { Member, NodeId } from "./message.js";
+import type { Member, NodeId } from "./message.ts";
 
 /**
  * The size of a quorum of `count` voters. For 0 voters it is 1, so an empty set of voters never has

@@ -7,14 +7,14 @@
  * This file passes each event to the file that has the rules for it. It checks a message's term
  * before anything else (Raft §5.1), and it checks the invariants after every step.
  */
-import { assertNever } from "../common/assert.js";
-import type { Random } from "../common/random.js";
-import { hasCommittedInTerm, maybeCommit } from "./commit.js";
-import { handleChange, isLagging, maybeStepDown } from "./configuration.js";
-import { handlePeerDown } from "./crashed-leader.js";
-import { blockingVoters } from "./disk-space.js";
-import type { NeededBytes } from "./disk-space.js";
-import type { Effect, Event, Proposal } from "./effects.js";
+import { assertNever } from "../common/assert.ts";
+import type { Random } from "../common/random.ts";
+import { hasCommittedInTerm, maybeCommit } from "./commit.ts";
+import { handleChange, isLagging, maybeStepDown } from "./configuration.ts";
+import { handlePeerDown } from "./crashed-leader.ts";
+import { blockingVoters } from "./disk-space.ts";
+import type { NeededBytes } from "./disk-space.ts";
+import type { Effect, Event, Proposal } from "./effects.ts";
 import {
   checkLeadership,
   handleTimeoutNow,
@@ -23,11 +23,11 @@ import {
   isSticky,
   noteOwnVoteDurable,
   tickElection,
-} from "./election.js";
-import { isFitPeer, tickFitness } from "./fitness.js";
-import { checkState, checkTransition, watermarkOf } from "./invariants.js";
-import type { Configuration, Entry, Fitness, Message, NodeId } from "./message.js";
-import type { ProgressState } from "./progress.js";
+} from "./election.ts";
+import { isFitPeer, tickFitness } from "./fitness.ts";
+import { checkState, checkTransition, watermarkOf } from "./invariants.ts";
+import type { Configuration, Entry, Fitness, Message, NodeId } from "./message.ts";
+import type { ProgressState } from "./progress.ts";
 import {
   handleRead,
   handleReadIndexRequest,
@@ -35,7 +35,7 @@ import {
   maybeConfirmRound,
   maybeStartRound,
   tickForwardedReads,
-} from "./read-index.js";
+} from "./read-index.ts";
 import {
   answerStaleLeader,
   appendNoop,
@@ -47,13 +47,13 @@ import {
   handleUnreachable,
   notifyCommit,
   tickHeartbeat,
-} from "./replication.js";
-import { becomeFollower } from "./roles.js";
-import { commitWaitTicks, maybeAskToCampaign, slowLeaderCount } from "./slow-commits.js";
-import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
-import { RaftState } from "./state.js";
-import type { InitialState, RaftOptions, Role } from "./state.js";
-import { handleTransfer, maybeFinishTransfer, tickTransfer } from "./transfer.js";
+} from "./replication.ts";
+import { becomeFollower } from "./roles.ts";
+import { commitWaitTicks, maybeAskToCampaign, slowLeaderCount } from "./slow-commits.ts";
+import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.ts";
+import { RaftState } from "./state.ts";
+import type { InitialState, RaftOptions, Role } from "./state.ts";
+import { handleTransfer, maybeFinishTransfer, tickTransfer } from "./transfer.ts";
 
 /** A follower's state, as its leader sees it. */
 export interface FollowerStatus {

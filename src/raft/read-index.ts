@@ -7,12 +7,12 @@
  * round share the next round. A follower passes its reads on to its leader. If that follower and
  * the leader form a quorum, no round is needed (rule R-Q6).
  */
-import { assert } from "../common/assert.js";
-import { commitTo, hasCommittedInTerm } from "./commit.js";
-import type { NodeId, ReadIndexRequest, ReadIndexResponse } from "./message.js";
-import { hasQuorum, quorumValue } from "./quorum.js";
-import { broadcastHeartbeat } from "./replication.js";
-import type { RaftState } from "./state.js";
+import { assert } from "../common/assert.ts";
+import { commitTo, hasCommittedInTerm } from "./commit.ts";
+import type { NodeId, ReadIndexRequest, ReadIndexResponse } from "./message.ts";
+import { hasQuorum, quorumValue } from "./quorum.ts";
+import { broadcastHeartbeat } from "./replication.ts";
+import type { RaftState } from "./state.ts";
 
 /**
  * Maximum number of read rounds in flight. With only one, a read could wait for two round trips,

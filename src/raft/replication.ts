@@ -5,14 +5,14 @@
  * or shorter append never removes entries that a newer append added. An answer is sent only once
  * everything that it acknowledges is durable.
  */
-import { assert, present } from "../common/assert.js";
-import { commitTo, contradictsCommitted } from "./commit.js";
-import { hearLeader, isFailing } from "./fitness.js";
-import type { AppendEntriesRequest, AppendEntriesResponse, Entry, NodeId } from "./message.js";
-import { Progress } from "./progress.js";
-import { becomeFollower } from "./roles.js";
-import { offerSnapshot } from "./snapshot.js";
-import type { RaftState } from "./state.js";
+import { assert, present } from "../common/assert.ts";
+import { commitTo, contradictsCommitted } from "./commit.ts";
+import { hearLeader, isFailing } from "./fitness.ts";
+import type { AppendEntriesRequest, AppendEntriesResponse, Entry, NodeId } from "./message.ts";
+import { Progress } from "./progress.ts";
+import { becomeFollower } from "./roles.ts";
+import { offerSnapshot } from "./snapshot.ts";
+import type { RaftState } from "./state.ts";
 
 /**
  * Keeps a `Progress` for each other member of the configuration. For a new member, the leader

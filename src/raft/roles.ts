@@ -4,10 +4,10 @@
  * A leader that steps down also ends its pending reads and its transfer of leadership. Entries that
  * it appended may still commit, and the host has to find out whether they did.
  */
-import type { RoleCause } from "./effects.js";
-import { noteReplaced } from "./fitness.js";
-import type { NodeId } from "./message.js";
-import type { RaftState } from "./state.js";
+import type { RoleCause } from "./effects.ts";
+import { noteReplaced } from "./fitness.ts";
+import type { NodeId } from "./message.ts";
+import type { RaftState } from "./state.ts";
 
 /**
  * Becomes (or stays) a follower in a term.

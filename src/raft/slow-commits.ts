@@ -6,12 +6,12 @@
  * carry the number of recent handovers, so that the next leader continues the backoff. The pause
  * doesn't apply to a failing leader (fitness.ts).
  */
-import { blockingVoters, isFull } from "./disk-space.js";
-import type { NodeId, VoteResponse } from "./message.js";
-import { hasQuorum } from "./quorum.js";
-import { becomeFollower } from "./roles.js";
-import type { RaftState } from "./state.js";
-import { furthestVoter, sendTimeoutNow } from "./transfer.js";
+import { blockingVoters, isFull } from "./disk-space.ts";
+import type { NodeId, VoteResponse } from "./message.ts";
+import { hasQuorum } from "./quorum.ts";
+import { becomeFollower } from "./roles.ts";
+import type { RaftState } from "./state.ts";
+import { furthestVoter, sendTimeoutNow } from "./transfer.ts";
 
 /**
  * After it steps down, a node doesn't campaign for this many election timeouts. Its log is up to

@@ -8,13 +8,13 @@
  * snapshot's last entry, the entries after it stay. Otherwise the whole log is dropped, with its
  * configurations.
  */
-import { present } from "../common/assert.js";
-import { contradictsCommitted } from "./commit.js";
-import { hearLeader } from "./fitness.js";
-import type { Configuration, NodeId, SnapshotOffer, SnapshotResponse } from "./message.js";
-import type { Progress } from "./progress.js";
-import { becomeFollower } from "./roles.js";
-import type { RaftState } from "./state.js";
+import { present } from "../common/assert.ts";
+import { contradictsCommitted } from "./commit.ts";
+import { hearLeader } from "./fitness.ts";
+import type { Configuration, NodeId, SnapshotOffer, SnapshotResponse } from "./message.ts";
+import type { Progress } from "./progress.ts";
+import { becomeFollower } from "./roles.ts";
+import type { RaftState } from "./state.ts";
 
 /**
  * Leader: asks a member to fetch a snapshot that reaches at least the start of this log.

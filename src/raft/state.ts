@@ -11,13 +11,13 @@
  * - the term never falls
  * - a node gives one vote per term
  */
-import { assert } from "../common/assert.js";
-import type { Random } from "../common/random.js";
-import type { Effect, Persist, RoleCause } from "./effects.js";
-import { RaftLog } from "./log.js";
-import type { LogImage } from "./log.js";
-import type { Configuration, Entry, Fitness, HardState, Message, NodeId } from "./message.js";
-import type { InflightLimits, Progress } from "./progress.js";
+import { assert } from "../common/assert.ts";
+import type { Random } from "../common/random.ts";
+import type { Effect, Persist, RoleCause } from "./effects.ts";
+import { RaftLog } from "./log.ts";
+import type { LogImage } from "./log.ts";
+import type { Configuration, Entry, Fitness, HardState, Message, NodeId } from "./message.ts";
+import type { InflightLimits, Progress } from "./progress.ts";
 
 export type Role = "follower" | "preCandidate" | "candidate" | "leader";
 

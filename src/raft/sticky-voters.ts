@@ -8,13 +8,13 @@
  * So it steps down only for problems that it can also observe on the other voters: a full disk, and
  * one that stores no entries.
  */
-import { blockingVoters, isFull } from "./disk-space.js";
-import { isDiskStalled, isFailing, isLate, noteReplaced } from "./fitness.js";
-import type { NodeId } from "./message.js";
-import { hasQuorum } from "./quorum.js";
-import { becomeFollower } from "./roles.js";
-import type { RaftState } from "./state.js";
-import { furthestVoter, sendTimeoutNow } from "./transfer.js";
+import { blockingVoters, isFull } from "./disk-space.ts";
+import { isDiskStalled, isFailing, isLate, noteReplaced } from "./fitness.ts";
+import type { NodeId } from "./message.ts";
+import { hasQuorum } from "./quorum.ts";
+import { becomeFollower } from "./roles.ts";
+import type { RaftState } from "./state.ts";
+import { furthestVoter, sendTimeoutNow } from "./transfer.ts";
 
 /**
  * The leader steps down once the other voters have looked able to serve for this many election

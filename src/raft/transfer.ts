@@ -3,13 +3,13 @@
  * entries that it lacks, and asks it to campaign at once. If the target hasn't taken over within an
  * election timeout, the leader accepts proposals again.
  */
-import { isFull } from "./disk-space.js";
-import { isFitPeer } from "./fitness.js";
-import type { NodeId } from "./message.js";
-import { maybeAppend } from "./replication.js";
-import { endTransfer } from "./roles.js";
-import { isIn } from "./state.js";
-import type { RaftState } from "./state.js";
+import { isFull } from "./disk-space.ts";
+import { isFitPeer } from "./fitness.ts";
+import type { NodeId } from "./message.ts";
+import { maybeAppend } from "./replication.ts";
+import { endTransfer } from "./roles.ts";
+import { isIn } from "./state.ts";
+import type { RaftState } from "./state.ts";
 
 /** Leader: starts a transfer. A newer request replaces an older one. */
 export function handleTransfer(state: RaftState, id: number, wanted: NodeId | undefined): void {

@@ -12,8 +12,8 @@
  * node must answer that leader. A non-member is only dialled while messages arrive from it. A
  * silent one may be a removed member, whose address can belong to another node by now.
  */
-import type { Member, NodeId } from "../raft/index.js";
-import type { NodeInfo } from "./transport.js";
+import type { Member, NodeId } from "../raft/index.ts";
+import type { NodeInfo } from "./transport.ts";
 
 /**
  * Maximum number of non-members to remember. The transport accepts streams from the same number of

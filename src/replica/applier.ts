@@ -10,10 +10,10 @@
  * the same index and term. The entry may have been truncated during the read, and another one
  * committed at its index.
  */
-import type { Clock, Timer } from "../common/clock.js";
-import type { Entry, Raft } from "../raft/index.js";
-import type { Applied, Input, StateMachine } from "../state-machine/state-machine.js";
-import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import type { Clock, Timer } from "../common/clock.ts";
+import type { Entry, Raft } from "../raft/index.ts";
+import type { Applied, Input, StateMachine } from "../state-machine/state-machine.ts";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.ts";
 
 export interface ApplierParts {
   readonly raft: Pick<Raft, "entry" | "termAt">;

@@ -8,11 +8,11 @@
  *   deleted during an `await` isn't a bug: the next try doesn't see that log.
  * - After a task's signal has aborted, no step starts, and errors don't count.
  */
-import { InvariantError } from "../common/assert.js";
-import { setRoutineTimer, sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import { MissingLog } from "../storage/commit-log/missing-log.js";
+import { InvariantError } from "../common/assert.ts";
+import { setRoutineTimer, sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import { MissingLog } from "../storage/commit-log/missing-log.ts";
 
 interface BackgroundParts {
   readonly clock: Clock;

@@ -8,10 +8,10 @@
  * still be committed. That happens if a snapshot replaces the entry, the node stops, or no entry is
  * applied at the index in time.
  */
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import type { Applied } from "../state-machine/state-machine.js";
-import { refusalError } from "./refusals.js";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Applied } from "../state-machine/state-machine.ts";
+import { refusalError } from "./refusals.ts";
 
 /** Called with the entry's result, with "done" after a leadership transfer, or with an error. */
 type Answer = (result: Applied | "done" | ProglogError) => void;

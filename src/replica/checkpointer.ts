@@ -9,13 +9,13 @@
  * A checkpoint never covers an entry that this node's own Raft log hasn't made durable. Taking one
  * doesn't block appends or applying.
  */
-import type { Clock } from "../common/clock.js";
-import type { Logger } from "../observability/logger.js";
-import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { RaftLogStore } from "../storage/raft-log/raft-log.js";
-import type { Task } from "./background.js";
-import type { ReplicaObserver } from "./watch/observer.js";
+import type { Clock } from "../common/clock.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.ts";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.ts";
+import type { RaftLogStore } from "../storage/raft-log/raft-log.ts";
+import type { Task } from "./background.ts";
+import type { ReplicaObserver } from "./watch/observer.ts";
 
 interface CheckpointerParts {
   readonly logs: Pick<

@@ -8,11 +8,11 @@
  * A failed disk or a broken invariant ends the loop permanently (`failed`). After that, the loop
  * doesn't send or acknowledge anything, and the outcome of pending appends is unknown.
  */
-import { setRoutineTimer } from "../common/clock.js";
-import type { Clock, Timer } from "../common/clock.js";
-import type { Random } from "../common/random.js";
-import type { WorkBudget } from "../common/work-budget.js";
-import type { Logger } from "../observability/logger.js";
+import { setRoutineTimer } from "../common/clock.ts";
+import type { Clock, Timer } from "../common/clock.ts";
+import type { Random } from "../common/random.ts";
+import type { WorkBudget } from "../common/work-budget.ts";
+import type { Logger } from "../observability/logger.ts";
 import type {
   Effect,
   Entry,
@@ -23,40 +23,40 @@ import type {
   Persist,
   Raft,
   RoleCause,
-} from "../raft/index.js";
-import type { Applied, StateMachine } from "../state-machine/state-machine.js";
-import type { CheckpointStore } from "../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { Disk } from "../storage/disk/disk.js";
-import type { RaftLogStore } from "../storage/raft-log/raft-log.js";
-import { AddressBook } from "./address-book.js";
-import { Applier } from "./applier.js";
-import { Background } from "./background.js";
-import { Changes } from "./changes.js";
-import { Checkpointer } from "./checkpointer.js";
-import { DurableWaits } from "./durable-waits.js";
-import { decodeEntry, frameOf, numberCommand } from "./entry-frame.js";
-import type { ReplicaOptions } from "./options.js";
-import { Outbox } from "./outbox.js";
-import { Proposals } from "./proposals.js";
-import { Reads } from "./reads.js";
-import { refusalError } from "./refusals.js";
-import { memberDisksOf, ReplicationWaits } from "./replication-waits.js";
-import { RetainedStates } from "./retained-states.js";
-import { droppableFor } from "./retention/follower-hold.js";
-import { JournalHold } from "./bucket/journal-hold.js";
-import { RewriteSpace } from "./cleaning/rewrite-space.js";
-import { SnapshotInstaller } from "./snapshot/snapshot-installer.js";
-import type { SnapshotPort } from "./snapshot/snapshot-installer.js";
-import { isBulk } from "./transport.js";
-import type { Transport } from "./transport.js";
-import { ClockWatch } from "./watch/clock-watch.js";
-import { DiskProbe } from "./watch/disk-probe.js";
-import { copies, DiskWatch } from "./watch/disk-watch.js";
-import { Lag } from "./watch/lag.js";
-import { LeaderHealth } from "./watch/leader-health.js";
-import type { ReplicaObserver } from "./watch/observer.js";
-import { SlowDiskDetector } from "./watch/slow-disk-detector.js";
+} from "../raft/index.ts";
+import type { Applied, StateMachine } from "../state-machine/state-machine.ts";
+import type { CheckpointStore } from "../storage/checkpoint/checkpoint.ts";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import type { RaftLogStore } from "../storage/raft-log/raft-log.ts";
+import { AddressBook } from "./address-book.ts";
+import { Applier } from "./applier.ts";
+import { Background } from "./background.ts";
+import { Changes } from "./changes.ts";
+import { Checkpointer } from "./checkpointer.ts";
+import { DurableWaits } from "./durable-waits.ts";
+import { decodeEntry, frameOf, numberCommand } from "./entry-frame.ts";
+import type { ReplicaOptions } from "./options.ts";
+import { Outbox } from "./outbox.ts";
+import { Proposals } from "./proposals.ts";
+import { Reads } from "./reads.ts";
+import { refusalError } from "./refusals.ts";
+import { memberDisksOf, ReplicationWaits } from "./replication-waits.ts";
+import { RetainedStates } from "./retained-states.ts";
+import { droppableFor } from "./retention/follower-hold.ts";
+import { JournalHold } from "./bucket/journal-hold.ts";
+import { RewriteSpace } from "./cleaning/rewrite-space.ts";
+import { SnapshotInstaller } from "./snapshot/snapshot-installer.ts";
+import type { SnapshotPort } from "./snapshot/snapshot-installer.ts";
+import { isBulk } from "./transport.ts";
+import type { Transport } from "./transport.ts";
+import { ClockWatch } from "./watch/clock-watch.ts";
+import { DiskProbe } from "./watch/disk-probe.ts";
+import { copies, DiskWatch } from "./watch/disk-watch.ts";
+import { Lag } from "./watch/lag.ts";
+import { LeaderHealth } from "./watch/leader-health.ts";
+import type { ReplicaObserver } from "./watch/observer.ts";
+import { SlowDiskDetector } from "./watch/slow-disk-detector.ts";
 
 /**
  * A node with this much spare disk space doesn't report the amount to the leader, because the disk

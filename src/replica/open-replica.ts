@@ -10,36 +10,36 @@
  * commit logs aren't changed before the checkpoint and the Raft log are known to be consistent with
  * each other.
  */
-import { Raft } from "../raft/index.js";
+import { Raft } from "../raft/index.ts";
 import type {
   Configuration,
   ConfigurationAt,
   LogImage,
   Member,
   RaftOptions,
-} from "../raft/index.js";
-import { encodeSettings } from "../state-machine/command.js";
-import type { Settings } from "../state-machine/command.js";
-import { StateMachine } from "../state-machine/state-machine.js";
+} from "../raft/index.ts";
+import { encodeSettings } from "../state-machine/command.ts";
+import type { Settings } from "../state-machine/command.ts";
+import { StateMachine } from "../state-machine/state-machine.ts";
 import {
   checkCovered,
   checkFollows,
   checkHolds,
   checkTerm,
   isReplacedBySnapshot,
-} from "../storage/checkpoint/checkpoint-check.js";
-import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import { DamageError } from "../storage/damage.js";
-import { stampSlot } from "../storage/frame.js";
-import type { EntryLocations } from "../storage/raft-log/entry-locations.js";
-import { RaftLogStore } from "../storage/raft-log/raft-log.js";
-import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.js";
-import { frameOf, parseConfiguration } from "./entry-frame.js";
-import type { ReplicaParts } from "./loop.js";
-import { Replica } from "./replica.js";
+} from "../storage/checkpoint/checkpoint-check.ts";
+import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import type { CommitLogOptions } from "../storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../storage/commit-log/commit-logs.ts";
+import { DamageError } from "../storage/damage.ts";
+import { stampSlot } from "../storage/frame.ts";
+import type { EntryLocations } from "../storage/raft-log/entry-locations.ts";
+import { RaftLogStore } from "../storage/raft-log/raft-log.ts";
+import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.ts";
+import { frameOf, parseConfiguration } from "./entry-frame.ts";
+import type { ReplicaParts } from "./loop.ts";
+import { Replica } from "./replica.ts";
 
 export interface OpenReplicaParts extends Omit<
   ReplicaParts,

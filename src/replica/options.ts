@@ -2,7 +2,7 @@
  * Settings of a replica. Those without a default follow from the options of the node
  * (src/agent/node-core.ts).
  */
-import type { ProducerLimits } from "../state-machine/producers.js";
+import type { ProducerLimits } from "../state-machine/producers.ts";
 
 export interface ReplicaOptions {
   /** Length of a tick, the core's unit of time. */

@@ -9,14 +9,14 @@
  * tick, or by `commitDelayMs` if it announces a commit. Under load, the next append carries the
  * same information and replaces it.
  */
-import { assert } from "../common/assert.js";
-import type { Clock, Timer } from "../common/clock.js";
+import { assert } from "../common/assert.ts";
+import type { Clock, Timer } from "../common/clock.ts";
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
   Message,
   NodeId,
-} from "../raft/index.js";
+} from "../raft/index.ts";
 
 /**
  * How long a heartbeat that announces a commit is delayed, in the hope that an append replaces it.

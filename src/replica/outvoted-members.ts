@@ -4,8 +4,8 @@
  *
  * Invariant: once this node has stopped serving, it never serves again in this process.
  */
-import type { NodeId } from "../raft/index.js";
-import { outvoted } from "./refusals.js";
+import type { NodeId } from "../raft/index.ts";
+import { outvoted } from "./refusals.ts";
 
 export class OutvotedMembers {
   readonly #onStop: () => void;

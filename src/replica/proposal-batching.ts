@@ -6,8 +6,8 @@
  * A "step" is a callback that proposes writes. Invariants: steps run in the order in which they
  * were added. A step is delayed only while an earlier entry is in flight, and for at most `gapMs`.
  */
-import { BusyLoop } from "../common/busy-loop.js";
-import type { Clock, Timer } from "../common/clock.js";
+import { BusyLoop } from "../common/busy-loop.ts";
+import type { Clock, Timer } from "../common/clock.ts";
 
 const gapMs = 12;
 const loaded = { share: 0.6, periodMs: 50 };

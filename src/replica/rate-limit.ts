@@ -5,8 +5,8 @@
  * Callers of one limit share its rate, in the order in which they ask. A limit never allows more
  * than its rate, except for the credit that it was created with.
  */
-import { sleep } from "../common/clock.js";
-import type { Clock } from "../common/clock.js";
+import { sleep } from "../common/clock.ts";
+import type { Clock } from "../common/clock.ts";
 
 export interface RateLimitParts {
   readonly clock: Clock;

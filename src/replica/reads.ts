@@ -6,8 +6,8 @@
  * ends: either it's confirmed, or it's rejected because there is no leader, the leader has changed,
  * too many reads wait, or the node stops.
  */
-import { ProglogError } from "../common/errors.js";
-import type { Random } from "../common/random.js";
+import { ProglogError } from "../common/errors.ts";
+import type { Random } from "../common/random.ts";
 
 interface Waiting {
   readonly resolve: () => void;

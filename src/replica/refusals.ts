@@ -2,11 +2,11 @@
  * The errors for appends and changes that weren't applied. A handover of leadership is the only
  * change that may still happen after its error (`transfer-unconfirmed`).
  */
-import { sharedConsumersMax } from "../common/api/cursors/shares.js";
-import { ProglogError } from "../common/errors.js";
-import type { Refusal } from "../raft/index.js";
-import type { CursorAnswer } from "../state-machine/cursors/table.js";
-import type { JobFault } from "../state-machine/queues/table.js";
+import { sharedConsumersMax } from "../common/api/cursors/shares.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Refusal } from "../raft/index.ts";
+import type { CursorAnswer } from "../state-machine/cursors/table.ts";
+import type { JobFault } from "../state-machine/queues/table.ts";
 
 /** The error for a log that never existed or was deleted. */
 export function unknownLog(detail: string): ProglogError {

@@ -3,11 +3,11 @@
  *
  * Nothing here removes a record from a log. It only deletes files that the state no longer needs.
  */
-import type { WipeState } from "../common/api/cleaning/removal.js";
-import { ProglogError } from "../common/errors.js";
-import type { ReplicaLoop, ReplicaParts } from "./loop.js";
-import type { DiskWiper } from "./cleaning/disk-wiper.js";
-import { copies } from "./watch/disk-watch.js";
+import type { WipeState } from "../common/api/cleaning/removal.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { ReplicaLoop, ReplicaParts } from "./loop.ts";
+import type { DiskWiper } from "./cleaning/disk-wiper.ts";
+import { copies } from "./watch/disk-watch.ts";
 
 /**
  * A rewrite needs this multiple of the new segment's size, to fit its index and a checkpoint too.

@@ -4,12 +4,12 @@
  *
  * Invariant: a state is taken right after its entry, never while a snapshot is being installed.
  */
-import type { Clock } from "../common/clock.js";
-import type { Lane, Steps } from "../common/work-budget.js";
-import { digestOf } from "../state-machine/state-digest.js";
-import type { StateDigest } from "../state-machine/state-digest.js";
-import type { StateMachine } from "../state-machine/state-machine.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
+import type { Clock } from "../common/clock.ts";
+import type { Lane, Steps } from "../common/work-budget.ts";
+import { digestOf } from "../state-machine/state-digest.ts";
+import type { StateDigest } from "../state-machine/state-digest.ts";
+import type { StateMachine } from "../state-machine/state-machine.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
 
 export interface RetainedStatesParts {
   /** Returns undefined while the state is inconsistent: during an install, or after a failure. */

@@ -6,8 +6,8 @@
  * its cluster. It never blocks: a message that can't be sent soon is dropped, and Raft sends it
  * again.
  */
-import type { Tags } from "../common/tags.js";
-import type { Member, Message, NodeId } from "../raft/message.js";
+import type { Tags } from "../common/tags.ts";
+import type { Member, Message, NodeId } from "../raft/message.ts";
 
 /** Where a peer can be dialled. */
 export type Peer = Member;

@@ -6,20 +6,20 @@
  * generations that the lost cluster gave out after this state was saved. The new cluster must not
  * give them out again.
  */
-import { assert } from "../common/assert.js";
-import { randomInteger } from "../common/random.js";
-import type { Random } from "../common/random.js";
-import { inheritBucket } from "../state-machine/bucket/table.js";
-import { inheritCleaning } from "../state-machine/cleaning/table.js";
-import { inheritCursors } from "../state-machine/cursors/table.js";
-import { inheritGroups } from "../state-machine/kafka/group-table.js";
-import { highest } from "../state-machine/inheritance.js";
-import type { AdvanceCounters, Inherit, Inherited } from "../state-machine/inheritance.js";
-import { inheritQueues } from "../state-machine/queues/table.js";
-import { inheritSchedules } from "../state-machine/queues/schedule-table.js";
-import type { TableName } from "../state-machine/table.js";
-import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
+import { assert } from "../common/assert.ts";
+import { randomInteger } from "../common/random.ts";
+import type { Random } from "../common/random.ts";
+import { inheritBucket } from "../state-machine/bucket/table.ts";
+import { inheritCleaning } from "../state-machine/cleaning/table.ts";
+import { inheritCursors } from "../state-machine/cursors/table.ts";
+import { inheritGroups } from "../state-machine/kafka/group-table.ts";
+import { highest } from "../state-machine/inheritance.ts";
+import type { AdvanceCounters, Inherit, Inherited } from "../state-machine/inheritance.ts";
+import { inheritQueues } from "../state-machine/queues/table.ts";
+import { inheritSchedules } from "../state-machine/queues/schedule-table.ts";
+import type { TableName } from "../state-machine/table.ts";
+import { formatVersionMax } from "../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
 
 /** More logs and cursors than the lost cluster is expected to have created since. */
 const skipMin = 2 ** 16;

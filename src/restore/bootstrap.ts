@@ -11,23 +11,23 @@
  * - The new cluster has its own id and never merges with the old one. It doesn't give out the old
  *   one's numbers again (advance-counters.ts).
  */
-import type { Clock } from "../common/clock.js";
-import type { Random } from "../common/random.js";
-import type { Configuration } from "../raft/index.js";
-import type { SavedLog } from "../storage/backup-file.js";
+import type { Clock } from "../common/clock.ts";
+import type { Random } from "../common/random.ts";
+import type { Configuration } from "../raft/index.ts";
+import type { SavedLog } from "../storage/backup-file.ts";
 import type {
   Checkpoint,
   CheckpointStore,
   DefaultRetention,
-} from "../storage/checkpoint/checkpoint.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { noFormation, writeIdentity } from "../storage/identity.js";
-import { UsageError } from "../common/usage-error.js";
-import { defaultLogName } from "../state-machine/log-table.js";
-import { withAdvancedCounters } from "./advance-counters.js";
-import { refuseExpiredLogs } from "./expired-logs.js";
-import { createRaftLog, restoredTerm } from "./offline-logs.js";
-import { RestoreSpace } from "./restore-space.js";
+} from "../storage/checkpoint/checkpoint.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { noFormation, writeIdentity } from "../storage/identity.ts";
+import { UsageError } from "../common/usage-error.ts";
+import { defaultLogName } from "../state-machine/log-table.ts";
+import { withAdvancedCounters } from "./advance-counters.ts";
+import { refuseExpiredLogs } from "./expired-logs.ts";
+import { createRaftLog, restoredTerm } from "./offline-logs.ts";
+import { RestoreSpace } from "./restore-space.ts";
 
 /** Names that an empty directory may contain: the lock, and what a new file system starts with. */
 const emptyNames: ReadonlySet<string> = new Set(["lock", "lost+found"]);

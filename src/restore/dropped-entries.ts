@@ -2,15 +2,15 @@
  * Handles the entries that `recover` drops: checks that they may be dropped, counts their contents,
  * and keeps a copy of their Raft files (ADR-0059).
  */
-import type { Entry } from "../raft/index.js";
-import { decodeConditions, decodeParts } from "../state-machine/command.js";
-import { asideDirectory } from "../storage/damage.js";
-import { readWholeFile, replaceFile } from "../storage/disk/disk.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { kindNameOf } from "../storage/entry-error.js";
-import { hasRecords, readHeader } from "../storage/frame.js";
-import { sequenceOf } from "../storage/raft-log/raft-file.js";
-import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
+import type { Entry } from "../raft/index.ts";
+import { decodeConditions, decodeParts } from "../state-machine/command.ts";
+import { asideDirectory } from "../storage/damage.ts";
+import { readWholeFile, replaceFile } from "../storage/disk/disk.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { kindNameOf } from "../storage/entry-error.ts";
+import { hasRecords, readHeader } from "../storage/frame.ts";
+import { sequenceOf } from "../storage/raft-log/raft-file.ts";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.ts";
 
 /** A summary of the entries that a recovery drops. It includes duplicate and refused appends. */
 export interface DroppedEntries {

@@ -3,13 +3,13 @@
  *
  * It runs the code of a recovery, and changes nothing on disk.
  */
-import type { Entry } from "../raft/index.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { OverlayDisk, OverlayLimitError } from "../storage/disk/overlay-disk.js";
-import { EntryError } from "../storage/entry-error.js";
-import type { BadEntry } from "../storage/entry-error.js";
-import { replayed } from "./replay.js";
-import type { ReplayParts } from "./replay.js";
+import type { Entry } from "../raft/index.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import { OverlayDisk, OverlayLimitError } from "../storage/disk/overlay-disk.ts";
+import { EntryError } from "../storage/entry-error.ts";
+import type { BadEntry } from "../storage/entry-error.ts";
+import { replayed } from "./replay.ts";
+import type { ReplayParts } from "./replay.ts";
 
 export type DryRunResult =
   | { readonly kind: "applied"; readonly state: Checkpoint }

@@ -4,15 +4,15 @@
  * Only a log's last record shows that, so the check runs after the records have been written, and
  * before the checkpoint is saved.
  */
-import type { Clock } from "../common/clock.js";
-import { UsageError } from "../common/usage-error.js";
-import { defaultLogName } from "../state-machine/log-table.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
-import type { CommitLog } from "../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { Failing } from "./offline-logs.js";
+import type { Clock } from "../common/clock.ts";
+import { UsageError } from "../common/usage-error.ts";
+import { defaultLogName } from "../state-machine/log-table.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../storage/commit-log/commit-log.ts";
+import type { CommitLog } from "../storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../storage/commit-log/commit-logs.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { Failing } from "./offline-logs.ts";
 
 /** Maximum number of logs that the refusal names. */
 const namesMax = 5;

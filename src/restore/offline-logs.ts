@@ -2,9 +2,9 @@
  * Helpers that recovery and restore share. Both write logs without a running node, so they must
  * watch for a failure of the log themselves.
  */
-import { assert } from "../common/assert.js";
-import { RaftLogStore, raftLogDefaults } from "../storage/raft-log/raft-log.js";
-import type { RaftLogPorts } from "../storage/raft-log/raft-log.js";
+import { assert } from "../common/assert.ts";
+import { RaftLogStore, raftLogDefaults } from "../storage/raft-log/raft-log.ts";
+import type { RaftLogPorts } from "../storage/raft-log/raft-log.ts";
 
 /** The term of all restored entries. The node's first election is for the next term. */
 export const restoredTerm = 1;

@@ -23,37 +23,37 @@
  *    here, a node still refuses to start with the directory, as it did before the recovery. Running
  *    the recovery again completes it.
  */
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import type { Random } from "../common/random.js";
-import type { Configuration, Member } from "../raft/index.js";
-import { parseConfiguration } from "../replica/entry-frame.js";
-import { keysDirectory } from "../replica/keys/indexes.js";
-import { withInheritedObjects } from "../storage/bucket/bucket-state.js";
-import { checkTerm } from "../storage/checkpoint/checkpoint-check.js";
-import { allSegments, emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.js";
-import { isEvicted, logDirectory, namedDirectory } from "../storage/commit-log/segment.js";
-import { DamageError } from "../storage/damage.js";
-import { spaceOf } from "../storage/disk/disk-space.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { readIdentity, writeIdentity } from "../storage/identity.js";
-import type { Identity } from "../storage/identity.js";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Random } from "../common/random.ts";
+import type { Configuration, Member } from "../raft/index.ts";
+import { parseConfiguration } from "../replica/entry-frame.ts";
+import { keysDirectory } from "../replica/keys/indexes.ts";
+import { withInheritedObjects } from "../storage/bucket/bucket-state.ts";
+import { checkTerm } from "../storage/checkpoint/checkpoint-check.ts";
+import { allSegments, emptyCheckpoint } from "../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.ts";
+import { isEvicted, logDirectory, namedDirectory } from "../storage/commit-log/segment.ts";
+import { DamageError } from "../storage/damage.ts";
+import { spaceOf } from "../storage/disk/disk-space.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { readIdentity, writeIdentity } from "../storage/identity.ts";
+import type { Identity } from "../storage/identity.ts";
 import {
   checkReaches,
   findRaftLog,
   reachesFile,
   syncFound,
-} from "../storage/raft-log/raft-log-recovery.js";
-import type { FoundLog } from "../storage/raft-log/raft-log-recovery.js";
-import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
-import { UsageError } from "../common/usage-error.js";
-import { withAdvancedCounters } from "./advance-counters.js";
-import { keepRaftFiles, keptDirectoryOf, whyNotBefore } from "./dropped-entries.js";
-import { LogExtents } from "./log-extents.js";
-import { createRaftLog, spareBytes } from "./offline-logs.js";
-import { replayed } from "./replay.js";
-import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./stored-entries.js";
+} from "../storage/raft-log/raft-log-recovery.ts";
+import type { FoundLog } from "../storage/raft-log/raft-log-recovery.ts";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.ts";
+import { UsageError } from "../common/usage-error.ts";
+import { withAdvancedCounters } from "./advance-counters.ts";
+import { keepRaftFiles, keptDirectoryOf, whyNotBefore } from "./dropped-entries.ts";
+import { LogExtents } from "./log-extents.ts";
+import { createRaftLog, spareBytes } from "./offline-logs.ts";
+import { replayed } from "./replay.ts";
+import { entriesAfter, entriesBeyond, logEnd, salvageAfter } from "./stored-entries.ts";
 
 export interface RecoverParts {
   /** The data directory. The caller must have locked it. */

@@ -5,21 +5,21 @@
  * saved. A restore has no checkpoint yet, and is thrown away if it fails. So a restore deletes the
  * files of trimmed and evicted segments at once, and the disk needs only about the local size.
  */
-import type { Clock } from "../common/clock.js";
-import type { Entry } from "../raft/index.js";
-import { inputOf } from "../replica/applier.js";
-import type { BucketChange } from "../state-machine/bucket/table.js";
-import type { RewriteChange } from "../state-machine/cleaning/table.js";
-import { decodeCommand, encodeCommand, encodeParts } from "../state-machine/command.js";
-import { StateMachine } from "../state-machine/state-machine.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { SegmentId } from "../storage/commit-log/segment.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { frameKinds, readHeader } from "../storage/frame.js";
-import { Failing, syncBytes } from "./offline-logs.js";
-import type { RestoreSpace } from "./restore-space.js";
+import type { Clock } from "../common/clock.ts";
+import type { Entry } from "../raft/index.ts";
+import { inputOf } from "../replica/applier.ts";
+import type { BucketChange } from "../state-machine/bucket/table.ts";
+import type { RewriteChange } from "../state-machine/cleaning/table.ts";
+import { decodeCommand, encodeCommand, encodeParts } from "../state-machine/command.ts";
+import { StateMachine } from "../state-machine/state-machine.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../storage/commit-log/commit-logs.ts";
+import type { SegmentId } from "../storage/commit-log/segment.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { frameKinds, readHeader } from "../storage/frame.ts";
+import { Failing, syncBytes } from "./offline-logs.ts";
+import type { RestoreSpace } from "./restore-space.ts";
 
 export interface ReplayParts {
   readonly disk: Disk;

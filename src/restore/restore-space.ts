@@ -3,8 +3,8 @@
  * restore, because a log waits for space. The size of a backup in a pipe isn't known, so each part
  * is checked.
  */
-import { ProglogError } from "../common/errors.js";
-import { spareBytes } from "./offline-logs.js";
+import { ProglogError } from "../common/errors.ts";
+import { spareBytes } from "./offline-logs.ts";
 
 export class RestoreSpace {
   readonly #freeBytes: number;

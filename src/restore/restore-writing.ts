@@ -4,23 +4,23 @@
  * The records don't go through the state machine. It never lets timestamps go back, not even from
  * one log to the next, so it would change those of a log that is restored after a newer one.
  */
-import { settingsInForce } from "../common/api/log-settings.js";
-import { assert, present } from "../common/assert.js";
-import type { Clock } from "../common/clock.js";
-import { erasuresAmong } from "../common/holes.js";
-import { defaultLogName, withWideKeys } from "../state-machine/log-table.js";
-import type { BackupReader, SavedLog } from "../storage/backup-file.js";
-import { isLocal } from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import { writePieces } from "../storage/commit-log/segment-check.js";
-import { logDirectory, namedDirectory, segmentPath } from "../storage/commit-log/segment.js";
-import type { SegmentRef } from "../storage/commit-log/segment.js";
-import { syncFile, writeAll } from "../storage/disk/disk.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { frameBody } from "../storage/frame.js";
-import { Failing, restoredTerm, syncBytes } from "./offline-logs.js";
+import { settingsInForce } from "../common/api/log-settings.ts";
+import { assert, present } from "../common/assert.ts";
+import type { Clock } from "../common/clock.ts";
+import { erasuresAmong } from "../common/holes.ts";
+import { defaultLogName, withWideKeys } from "../state-machine/log-table.ts";
+import type { BackupReader, SavedLog } from "../storage/backup-file.ts";
+import { isLocal } from "../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint, LogState } from "../storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../storage/commit-log/commit-logs.ts";
+import { writePieces } from "../storage/commit-log/segment-check.ts";
+import { logDirectory, namedDirectory, segmentPath } from "../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../storage/commit-log/segment.ts";
+import { syncFile, writeAll } from "../storage/disk/disk.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { frameBody } from "../storage/frame.ts";
+import { Failing, restoredTerm, syncBytes } from "./offline-logs.ts";
 
 interface SegmentWriting {
   readonly disk: Disk;

@@ -8,39 +8,39 @@
  * have copied that node's state. The files of an added log are valid only once the checkpoint is
  * saved.
  */
-import { formatFor } from "../common/formats.js";
-import { topicOf } from "../common/api/log-description.js";
-import { parseConfiguration } from "../replica/entry-frame.js";
-import { checkpointIn } from "../service/logs/cluster-backups.js";
-import { checkName } from "../service/logs/replicated-logs.js";
-import type { BackupReader, BackupSummary, SavedLog } from "../storage/backup-file.js";
+import { formatFor } from "../common/formats.ts";
+import { topicOf } from "../common/api/log-description.ts";
+import { parseConfiguration } from "../replica/entry-frame.ts";
+import { checkpointIn } from "../service/logs/cluster-backups.ts";
+import { checkName } from "../service/logs/replicated-logs.ts";
+import type { BackupReader, BackupSummary, SavedLog } from "../storage/backup-file.ts";
 import {
   allSegments,
   emptyCheckpoint,
   formatVersionMax,
-} from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { bytesIn, logDirectory } from "../storage/commit-log/segment.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { readIdentity } from "../storage/identity.js";
-import { findRaftLog } from "../storage/raft-log/raft-log-recovery.js";
-import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
-import { UsageError } from "../common/usage-error.js";
-import { defaultLogName } from "../state-machine/log-table.js";
-import { replacing, withAdvancedCounters } from "./advance-counters.js";
+} from "../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import { bytesIn, logDirectory } from "../storage/commit-log/segment.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { readIdentity } from "../storage/identity.ts";
+import { findRaftLog } from "../storage/raft-log/raft-log-recovery.ts";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.ts";
+import { UsageError } from "../common/usage-error.ts";
+import { defaultLogName } from "../state-machine/log-table.ts";
+import { replacing, withAdvancedCounters } from "./advance-counters.ts";
 import {
   bootstrapCluster,
   bootstrapState,
   unlimitedRetention,
   whileLocked,
   withUnlimitedRetention,
-} from "./bootstrap.js";
-import type { BootstrapParts, RestoredIds } from "./bootstrap.js";
-import { refuseExpiredLogs } from "./expired-logs.js";
-import { restoredTerm } from "./offline-logs.js";
-import { RestoreSpace } from "./restore-space.js";
-import { writeCluster, writeLog } from "./restore-writing.js";
-import type { RestoreWriting } from "./restore-writing.js";
+} from "./bootstrap.ts";
+import type { BootstrapParts, RestoredIds } from "./bootstrap.ts";
+import { refuseExpiredLogs } from "./expired-logs.ts";
+import { restoredTerm } from "./offline-logs.ts";
+import { RestoreSpace } from "./restore-space.ts";
+import { writeCluster, writeLog } from "./restore-writing.ts";
+import type { RestoreWriting } from "./restore-writing.ts";
 
 export interface RestoreParts extends BootstrapParts {
   /** A backup that was just opened. */

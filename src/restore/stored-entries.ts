@@ -4,26 +4,26 @@
  * It changes nothing on disk. It uses the same rules as a starting node to check that the log fits
  * the checkpoint (storage/checkpoint/checkpoint-check.ts).
  */
-import type { Entry } from "../raft/index.js";
-import { decodeEntry } from "../replica/entry-frame.js";
+import type { Entry } from "../raft/index.ts";
+import { decodeEntry } from "../replica/entry-frame.ts";
 import {
   checkCovered,
   checkFollows,
   isReplacedBySnapshot,
-} from "../storage/checkpoint/checkpoint-check.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { DamageError } from "../storage/damage.js";
-import { readWholeFile } from "../storage/disk/disk.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { findFileId, readHeader } from "../storage/frame.js";
+} from "../storage/checkpoint/checkpoint-check.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../storage/damage.ts";
+import { readWholeFile } from "../storage/disk/disk.ts";
+import type { Disk } from "../storage/disk/disk.ts";
+import { findFileId, readHeader } from "../storage/frame.ts";
 import {
   raftFileHeaderBytes,
   readRaftFileHeader,
   sequenceOf,
-} from "../storage/raft-log/raft-file.js";
-import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
-import type { FoundLog } from "../storage/raft-log/raft-log-recovery.js";
-import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
+} from "../storage/raft-log/raft-file.ts";
+import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.ts";
+import type { FoundLog } from "../storage/raft-log/raft-log-recovery.ts";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.ts";
 
 /** The last entry that a node has in its log, or that its checkpoint covers. */
 export interface LogEnd {

@@ -7,10 +7,10 @@
  */
 import type { Server, ServerWritableStream, UntypedServiceImplementation } from "@grpc/grpc-js";
 
-import { unlessAborted } from "../common/abort.js";
-import { ProglogError } from "../common/errors.js";
-import { parseTags } from "../common/tags.js";
-import { ClusterServiceService } from "../gen/cluster/v1/cluster.js";
+import { unlessAborted } from "../common/abort.ts";
+import { ProglogError } from "../common/errors.ts";
+import { parseTags } from "../common/tags.ts";
+import { ClusterServiceService } from "../gen/cluster/v1/cluster.ts";
 import type {
   BackupRequest,
   BackupResponse,
@@ -22,15 +22,15 @@ import type {
   JoinRequest,
   JoinResponse,
   Member as WireMember,
-} from "../gen/cluster/v1/cluster.js";
-import type { Member } from "../raft/message.js";
-import type { NodeInfo } from "../replica/transport.js";
-import type { ClusterProposal, ClusterService } from "../service/api.js";
-import type { ClusterBackups } from "../service/logs/cluster-backups.js";
-import { requireAddress } from "../wire/addresses.js";
-import { addMethods } from "./operations.js";
-import { withLenientDecoding } from "./server/call-gate.js";
-import type { CallGate } from "./server/call-gate.js";
+} from "../gen/cluster/v1/cluster.ts";
+import type { Member } from "../raft/message.ts";
+import type { NodeInfo } from "../replica/transport.ts";
+import type { ClusterProposal, ClusterService } from "../service/api.ts";
+import type { ClusterBackups } from "../service/logs/cluster-backups.ts";
+import { requireAddress } from "../wire/addresses.ts";
+import { addMethods } from "./operations.ts";
+import { withLenientDecoding } from "./server/call-gate.ts";
+import type { CallGate } from "./server/call-gate.ts";
 
 /** Maximum number of characters in a field of a member. */
 const textLengthMax = 512;

@@ -4,8 +4,8 @@
  * Invariant: everything that a client can make grow has a limit here, and no limit can be turned
  * off.
  */
-import { invalid } from "../common/errors.js";
-import { messageBytesMaxDefault } from "../wire/managed-channel.js";
+import { invalid } from "../common/errors.ts";
+import { messageBytesMaxDefault } from "../wire/managed-channel.ts";
 
 export interface RpcOptions {
   /**

@@ -4,11 +4,11 @@
  * Invariant: errors never quote the file, because a mistyped file may have a token where a name
  * belongs.
  */
-import { ProglogError } from "../common/errors.js";
-import { patternProblem } from "./keys/scope.js";
-import { isLogList } from "./log-scope.js";
-import { rights } from "./rights.js";
-import type { Right } from "./rights.js";
+import { ProglogError } from "../common/errors.ts";
+import { patternProblem } from "./keys/scope.ts";
+import { isLogList } from "./log-scope.ts";
+import { rights } from "./rights.ts";
+import type { Right } from "./rights.ts";
 
 /** An entry has exactly one of `token`, `certificate` and `issuer`. */
 export interface Entry {

@@ -4,16 +4,16 @@
  *
  * Invariant: new rules never open the server to everybody, and never lock its own token out.
  */
-import type { Caller } from "../common/caller.js";
-import { ProglogError } from "../common/errors.js";
-import { invalid } from "./access-content.js";
-import { Permissions } from "./permissions.js";
-import type { Credentials, SignedToken } from "./permissions.js";
-import { Rules } from "./rules.js";
-import type { AccessOptions } from "./rules.js";
+import type { Caller } from "../common/caller.ts";
+import { ProglogError } from "../common/errors.ts";
+import { invalid } from "./access-content.ts";
+import { Permissions } from "./permissions.ts";
+import type { Credentials, SignedToken } from "./permissions.ts";
+import { Rules } from "./rules.ts";
+import type { AccessOptions } from "./rules.ts";
 
-export { rights } from "./rights.js";
-export type { Right } from "./rights.js";
+export { rights } from "./rights.ts";
+export type { Right } from "./rights.ts";
 
 /** Checks JWTs (signed-tokens.ts). It rejects with a ProglogError. */
 export interface Verifier {

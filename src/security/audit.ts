@@ -4,10 +4,10 @@
  * The trail must never contain a token, a value or a key. The subject of an operation may contain a
  * key.
  */
-import type { CursorRequest } from "../common/api/log-description.js";
-import { operations, subjectOf } from "../common/api/operations.js";
-import type { In, Name } from "../common/api/operations.js";
-import type { Clock, Timer } from "../common/clock.js";
+import type { CursorRequest } from "../common/api/log-description.ts";
+import { operations, subjectOf } from "../common/api/operations.ts";
+import type { In, Name } from "../common/api/operations.ts";
+import type { Clock, Timer } from "../common/clock.ts";
 
 /** What a call does, and to what. */
 export interface AuditEvent {

@@ -5,17 +5,17 @@
  * Invariants: with access control, a context has no permissions before `identify`. A context that
  * is watched or counts towards a quota (`takeShare`) must be ended.
  */
-import type { In, Name } from "../common/api/operations.js";
-import { ProglogError } from "../common/errors.js";
-import type { Access } from "./access.js";
-import { auditEventOf, isAudited, isRefusal, unenforcedPrefix } from "./audit.js";
-import type { Audit, AuditEvent, Principal } from "./audit.js";
-import { keepsKeys } from "./keys/scope.js";
-import type { LogScope } from "./log-scope.js";
-import { anonymousGrant, Permissions } from "./permissions.js";
-import type { Credentials } from "./permissions.js";
-import type { Right } from "./rights.js";
-import type { Rules } from "./rules.js";
+import type { In, Name } from "../common/api/operations.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Access } from "./access.ts";
+import { auditEventOf, isAudited, isRefusal, unenforcedPrefix } from "./audit.ts";
+import type { Audit, AuditEvent, Principal } from "./audit.ts";
+import { keepsKeys } from "./keys/scope.ts";
+import type { LogScope } from "./log-scope.ts";
+import { anonymousGrant, Permissions } from "./permissions.ts";
+import type { Credentials } from "./permissions.ts";
+import type { Right } from "./rights.ts";
+import type { Rules } from "./rules.ts";
 
 /** What the servers of a process share. */
 export interface AuthServices {

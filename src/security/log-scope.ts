@@ -4,8 +4,8 @@
  * A caller with such a limit may not change the cluster, because whoever adds a node gets all
  * records.
  */
-import { topicOf } from "../common/api/log-description.js";
-import { ProglogError } from "../common/errors.js";
+import { topicOf } from "../common/api/log-description.ts";
+import { ProglogError } from "../common/errors.ts";
 
 /** The owner of a token or a certificate, and the logs that the owner may use. */
 export interface LogUser {

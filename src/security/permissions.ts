@@ -2,14 +2,14 @@
  * The permissions of one caller under one version of the access rules. They are immutable, so all
  * checks of one request agree. auth-context.ts notices when they are outdated.
  */
-import type { Caller } from "../common/caller.js";
-import { ProglogError } from "../common/errors.js";
-import type { Fields } from "./access-content.js";
-import type { KeyScope } from "./keys/scope.js";
-import { everyLog, LogScope } from "./log-scope.js";
-import type { LogUser } from "./log-scope.js";
-import { includes, rights } from "./rights.js";
-import type { Right } from "./rights.js";
+import type { Caller } from "../common/caller.ts";
+import { ProglogError } from "../common/errors.ts";
+import type { Fields } from "./access-content.ts";
+import type { KeyScope } from "./keys/scope.ts";
+import { everyLog, LogScope } from "./log-scope.ts";
+import type { LogUser } from "./log-scope.ts";
+import { includes, rights } from "./rights.ts";
+import type { Right } from "./rights.ts";
 
 /** A permission that is granted to the owner of a token or a certificate. */
 export interface Grant extends LogUser {

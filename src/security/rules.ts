@@ -8,17 +8,17 @@
 import { hash } from "node:crypto";
 import type { X509Certificate } from "node:crypto";
 
-import { isNodeCertificate } from "../common/caller.js";
-import type { Caller } from "../common/caller.js";
-import { ProglogError } from "../common/errors.js";
-import { invalid, isFields, isText, readContent } from "./access-content.js";
-import type { Entry, IssuerEntry } from "./access-content.js";
-import { commonKeys, rangeOf, rangesFor } from "./keys/scope.js";
-import { commonLogs } from "./log-scope.js";
-import { anonymousGrant, areKeyScoped, Permissions } from "./permissions.js";
-import type { Credentials, Grant, SignedToken } from "./permissions.js";
-import { includes } from "./rights.js";
-import type { Right } from "./rights.js";
+import { isNodeCertificate } from "../common/caller.ts";
+import type { Caller } from "../common/caller.ts";
+import { ProglogError } from "../common/errors.ts";
+import { invalid, isFields, isText, readContent } from "./access-content.ts";
+import type { Entry, IssuerEntry } from "./access-content.ts";
+import { commonKeys, rangeOf, rangesFor } from "./keys/scope.ts";
+import { commonLogs } from "./log-scope.ts";
+import { anonymousGrant, areKeyScoped, Permissions } from "./permissions.ts";
+import type { Credentials, Grant, SignedToken } from "./permissions.ts";
+import { includes } from "./rights.ts";
+import type { Right } from "./rights.ts";
 
 /** How callers must authenticate. */
 export interface AccessOptions {

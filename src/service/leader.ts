@@ -3,10 +3,10 @@
  *
  * A hint may be outdated. In that case, the node named in the hint answers with a newer hint.
  */
-import { ProglogError } from "../common/errors.js";
-import type { LeaderHint } from "../common/errors.js";
-import { refusalError } from "../replica/refusals.js";
-import type { Replica } from "../replica/replica.js";
+import { ProglogError } from "../common/errors.ts";
+import type { LeaderHint } from "../common/errors.ts";
+import { refusalError } from "../replica/refusals.ts";
+import type { Replica } from "../replica/replica.ts";
 
 /** The leader's addresses; undefined if there is no leader, or if they aren't known. */
 export function leaderHint(replica: Replica): LeaderHint | undefined {

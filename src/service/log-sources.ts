@@ -2,11 +2,11 @@
  * Finds the log that a message names by its number, and checks that the caller may use it. A
  * message without a number is about the default log.
  */
-import { ProglogError } from "../common/errors.js";
-import { unknownLog } from "../replica/refusals.js";
-import type { LogScope } from "../security/log-scope.js";
-import { defaultLogName } from "../state-machine/log-table.js";
-import type { LogService, LogsService } from "./api.js";
+import { ProglogError } from "../common/errors.ts";
+import { unknownLog } from "../replica/refusals.ts";
+import type { LogScope } from "../security/log-scope.ts";
+import { defaultLogName } from "../state-machine/log-table.ts";
+import type { LogService, LogsService } from "./api.ts";
 
 export interface LogSources {
   readonly logs: Pick<LogsService, "records">;

@@ -2,7 +2,7 @@
  * Keyset pagination for lists. A page starts after a name, so adding or deleting an item between
  * two requests doesn't shift the others.
  */
-import type { Listing } from "../common/api/operations.js";
+import type { Listing } from "../common/api/operations.ts";
 
 /** A page of topics or groups ends once it has this many of their partitions or topics. */
 const weightMax = 5000;

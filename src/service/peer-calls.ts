@@ -6,8 +6,8 @@
  * another cluster. Such a node answers only `identify`, `explain`, `form`, and a `join` that the
  * joining node itself sends.
  */
-import type { In, Name, Out } from "../common/api/operations.js";
-import type { LeaderHint } from "../common/errors.js";
+import type { In, Name, Out } from "../common/api/operations.ts";
+import type { LeaderHint } from "../common/errors.ts";
 import type {
   AppendAnswer,
   AppendReceipt,
@@ -18,7 +18,7 @@ import type {
   JoinReceipt,
   JoinRequest,
   NodeIdentity,
-} from "./api.js";
+} from "./api.ts";
 
 export interface PeerRequestOptions {
   readonly signal?: AbortSignal | undefined;

@@ -15,13 +15,13 @@
  */
 import { hash } from "node:crypto";
 
-import { subjectOf, ticketOf } from "../common/api/operations.js";
-import type { In, Name, Out } from "../common/api/operations.js";
-import { ProglogError } from "../common/errors.js";
-import { refusalError } from "../replica/refusals.js";
-import type { Replica } from "../replica/replica.js";
-import { bindings } from "../wire/bindings.js";
-import { noLeaderError } from "./leader.js";
+import { subjectOf, ticketOf } from "../common/api/operations.ts";
+import type { In, Name, Out } from "../common/api/operations.ts";
+import { ProglogError } from "../common/errors.ts";
+import { refusalError } from "../replica/refusals.ts";
+import type { Replica } from "../replica/replica.ts";
+import { bindings } from "../wire/bindings.ts";
+import { noLeaderError } from "./leader.ts";
 
 /** Beyond this, the subjects that were changed longest ago are forgotten. */
 const subjectsMax = 10_000;

@@ -4,8 +4,8 @@
  *
  * Whichever comes first, no timer and no listener stays behind.
  */
-import { onAbort } from "../common/abort.js";
-import type { Clock } from "../common/clock.js";
+import { onAbort } from "../common/abort.ts";
+import type { Clock } from "../common/clock.ts";
 
 /** How a wait ended. */
 export type WaitEnd = "done" | "timeout" | "aborted";

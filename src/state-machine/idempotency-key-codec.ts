@@ -5,8 +5,8 @@
  * Each append is written as its difference from the one before it, so most take a few characters.
  * The size of this text decides how long a snapshot takes.
  */
-import { assert } from "../common/assert.js";
-import type { IdempotencyPageRow } from "../storage/checkpoint/rows.js";
+import { assert } from "../common/assert.ts";
+import type { IdempotencyPageRow } from "../storage/checkpoint/rows.ts";
 
 export interface KeyAppend {
   readonly timestampMs: number;

@@ -16,18 +16,18 @@
  */
 import { hash } from "node:crypto";
 
-import { assert, present } from "../common/assert.js";
-import type { Clock } from "../common/clock.js";
-import { keyDigestLength, keysPerPage } from "../storage/checkpoint/rows.js";
-import type { IdempotencyPageRow } from "../storage/checkpoint/rows.js";
-import { appendText, appendsIn, startOf } from "./idempotency-key-codec.js";
-import type { KeyAppend } from "./idempotency-key-codec.js";
+import { assert, present } from "../common/assert.ts";
+import type { Clock } from "../common/clock.ts";
+import { keyDigestLength, keysPerPage } from "../storage/checkpoint/rows.ts";
+import type { IdempotencyPageRow } from "../storage/checkpoint/rows.ts";
+import { appendText, appendsIn, startOf } from "./idempotency-key-codec.ts";
+import type { KeyAppend } from "./idempotency-key-codec.ts";
 import type {
   DeduplicationStore,
   Oldest,
   ProducerList,
   RememberedAppend,
-} from "./producer-list.js";
+} from "./producer-list.ts";
 
 interface Page {
   row: IdempotencyPageRow;

@@ -2,7 +2,7 @@
  * Defines how a new cluster inherits the state of a lost one, in a restore or a recovery. Each
  * table's file exports an `Inherit` rule, and restore/advance-counters.ts applies them all.
  */
-import type { Checkpoint, Floors, NamedLogs } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, Floors, NamedLogs } from "../storage/checkpoint/checkpoint.ts";
 
 /** A checkpoint in which the optional counters are all present. */
 export type Inherited = Checkpoint & { readonly named: NamedLogs; readonly floors: Floors };

@@ -2,11 +2,11 @@
  * A bounded list of producers, with one row for each. The one whose newest append is oldest is
  * forgotten first. producers.ts has the invariants.
  */
-import { assert, present } from "../common/assert.js";
-import type { Clock } from "../common/clock.js";
-import { compareProducers, positionOf } from "../storage/checkpoint/rows.js";
-import type { ProducerRow } from "../storage/checkpoint/rows.js";
-import { distance } from "./kafka/sequences.js";
+import { assert, present } from "../common/assert.ts";
+import type { Clock } from "../common/clock.ts";
+import { compareProducers, positionOf } from "../storage/checkpoint/rows.ts";
+import type { ProducerRow } from "../storage/checkpoint/rows.ts";
+import { distance } from "./kafka/sequences.ts";
 
 /**
  * A producer's append that is in the log. A void append has a count of 0: it uses up a sequence

@@ -21,17 +21,17 @@
  * - The limits below hold. They decide what an entry does, so changing a limit requires a new disk
  *   format.
  */
-import { assert } from "../common/assert.js";
-import type { Clock } from "../common/clock.js";
-import { positionOf } from "../storage/checkpoint/rows.js";
-import type { IdempotencyPageRow, ProducerRow } from "../storage/checkpoint/rows.js";
-import { IdempotencyKeys } from "./idempotency-keys.js";
-import { distance, epochOf, epochSequences, wrapSequence } from "./kafka/sequences.js";
-import { ProducerList, appendCountMax, isAfter } from "./producer-list.js";
-import type { DeduplicationStore, RememberedAppend } from "./producer-list.js";
+import { assert } from "../common/assert.ts";
+import type { Clock } from "../common/clock.ts";
+import { positionOf } from "../storage/checkpoint/rows.ts";
+import type { IdempotencyPageRow, ProducerRow } from "../storage/checkpoint/rows.ts";
+import { IdempotencyKeys } from "./idempotency-keys.ts";
+import { distance, epochOf, epochSequences, wrapSequence } from "./kafka/sequences.ts";
+import { ProducerList, appendCountMax, isAfter } from "./producer-list.ts";
+import type { DeduplicationStore, RememberedAppend } from "./producer-list.ts";
 
-export { appendCountMax } from "./producer-list.js";
-export type { RememberedAppend } from "./producer-list.js";
+export { appendCountMax } from "./producer-list.ts";
+export type { RememberedAppend } from "./producer-list.ts";
 
 /** Identifies an append. An append with the same id and sequence is the same append. */
 export interface ProducerSequence {

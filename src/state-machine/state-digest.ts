@@ -10,12 +10,12 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Checksums } from "../common/api/comparison.js";
-import type { Steps } from "../common/work-budget.js";
-import { formatOf } from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { rowCodecs } from "../storage/checkpoint/rows.js";
-import type { Rows } from "../storage/checkpoint/rows.js";
+import type { Checksums } from "../common/api/comparison.ts";
+import type { Steps } from "../common/work-budget.ts";
+import { formatOf } from "../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
+import { rowCodecs } from "../storage/checkpoint/rows.ts";
+import type { Rows } from "../storage/checkpoint/rows.ts";
 
 export interface StateDigest {
   /** One checksum per table. The item `logs` covers all logs together. */

@@ -5,16 +5,16 @@
  * Invariants: nothing in a table depends on a clock or on randomness. Changing a row creates a new
  * object, because a checkpoint compares the objects to find out what has changed.
  */
-import type { Floors } from "../storage/checkpoint/checkpoint.js";
-import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
-import { frameKinds } from "../storage/frame.js";
-import type { FrameKind } from "../storage/frame.js";
-import type { BucketChange } from "./bucket/table.js";
-import type { CleaningChange } from "./cleaning/table.js";
-import type { CursorAnswer, CursorChange } from "./cursors/table.js";
-import type { GroupChange } from "./kafka/group-table.js";
-import type { QueueAnswer, QueueChange } from "./queues/table.js";
-import type { ScheduleAnswer, ScheduleChange } from "./queues/schedule-table.js";
+import type { Floors } from "../storage/checkpoint/checkpoint.ts";
+import type { GroupRow, Rows } from "../storage/checkpoint/rows.ts";
+import { frameKinds } from "../storage/frame.ts";
+import type { FrameKind } from "../storage/frame.ts";
+import type { BucketChange } from "./bucket/table.ts";
+import type { CleaningChange } from "./cleaning/table.ts";
+import type { CursorAnswer, CursorChange } from "./cursors/table.ts";
+import type { GroupChange } from "./kafka/group-table.ts";
+import type { QueueAnswer, QueueChange } from "./queues/table.ts";
+import type { ScheduleAnswer, ScheduleChange } from "./queues/schedule-table.ts";
 
 /** The changes that each table takes, and its answer to each. */
 interface Shapes {

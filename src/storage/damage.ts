@@ -5,7 +5,7 @@
  * Damage is never cut off and never served. The caller must refuse to start, or to read the damaged
  * part, until the data has been restored from a peer.
  */
-import { DiskError } from "./disk/disk.js";
+import { DiskError } from "./disk/disk.ts";
 
 /** Where a node keeps the files of a damaged member that it has replaced. It never deletes them. */
 export const asideDirectory = "damaged";

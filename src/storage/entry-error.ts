@@ -2,8 +2,8 @@
  * The error for an intact entry that can't be applied. All members apply the same entries, so it
  * may stop every node at every start (ADR-0059).
  */
-import { InvariantError } from "../common/assert.js";
-import { frameKinds, readHeader } from "./frame.js";
+import { InvariantError } from "../common/assert.ts";
+import { frameKinds, readHeader } from "./frame.ts";
 
 /** The page that says what to do. */
 export const badEntryPage = "docs/operate/damage.md#an-entry-stops-every-node";

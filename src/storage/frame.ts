@@ -36,9 +36,9 @@
  */
 import { crc32 } from "node:zlib";
 
-import { assert, assertSafe } from "../common/assert.js";
-import { crc32Between } from "./crc32-range.js";
-import { checksumOfRecords } from "./record-cuts.js";
+import { assert, assertSafe } from "../common/assert.ts";
+import { crc32Between } from "./crc32-range.ts";
+import { checksumOfRecords } from "./record-cuts.ts";
 
 export const frameHeaderBytes = 64;
 /** Frames start at multiples of this number. */

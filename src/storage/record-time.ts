@@ -10,8 +10,8 @@ import {
   recordTimeBytes,
   timeAt,
   valuePosition,
-} from "../common/record.js";
-import type { RecordBatch } from "../common/record.js";
+} from "../common/record.ts";
+import type { RecordBatch } from "../common/record.ts";
 
 const { hasTime } = recordAttributes;
 

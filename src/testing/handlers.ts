@@ -12,8 +12,8 @@
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { isPromise } from "node:util/types";
 
-import { outsideTransactions } from "../client/core/transactions/stray-writes.js";
-import { watchMessages } from "./thread-messages.js";
+import { outsideTransactions } from "../client/core/transactions/stray-writes.ts";
+import { watchMessages } from "./thread-messages.ts";
 
 interface Handler {
   /** Its calls to the cluster that are in flight. */

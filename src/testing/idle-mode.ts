@@ -6,7 +6,7 @@
  * Invariants: no clock is moved or held back, and only routine timers (common/clock.ts) are late. A
  * cluster doesn't rest while a fault lasts, so a test never misses the reaction to a fault.
  */
-import type { Simulation } from "./simulation.js";
+import type { Simulation } from "./simulation.ts";
 
 /** At rest, the routine runs this many times slower. */
 const restingSlowdown = 1000;

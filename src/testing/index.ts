@@ -5,8 +5,8 @@
  *
  * Only what this file exports is part of the package's contract.
  */
-export { TestCluster, TestClusterError } from "./test-cluster.js";
-export type { NetworkConditions, TestClusterOptions, UntilOptions } from "./test-cluster.js";
-export type { TestClient, TestClientOptions } from "./test-client.js";
-export type { TestClock } from "./test-clock.js";
-export type { CrashOptions, TestNode, TestNodeState, TestNodeStatus } from "./test-node.js";
+export { TestCluster, TestClusterError } from "./test-cluster.ts";
+export type { NetworkConditions, TestClusterOptions, UntilOptions } from "./test-cluster.ts";
+export type { TestClient, TestClientOptions } from "./test-client.ts";
+export type { TestClock } from "./test-clock.ts";
+export type { CrashOptions, TestNode, TestNodeState, TestNodeStatus } from "./test-node.ts";

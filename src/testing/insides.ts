@@ -3,8 +3,8 @@
  *
  * It isn't part of the package's contract, so index.ts must never export it.
  */
-import type { AdjustParts } from "./simulated/node.js";
-import type { VirtualTime } from "./virtual-time.js";
+import type { AdjustParts } from "./simulated/node.ts";
+import type { VirtualTime } from "./virtual-time.ts";
 
 /** By the object that `TestCluster.start` gets as its options. Called once for each node. */
 export const insidesOf = new WeakMap<object, (time: VirtualTime) => AdjustParts>();

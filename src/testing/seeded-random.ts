@@ -4,8 +4,8 @@
  * The generator is sfc32 (Chris Doty-Humphrey, PractRand). A hash (splitmix32) seeds it, so that
  * neighbouring seeds give unrelated numbers. Don't use it for secrets.
  */
-import { randomInteger } from "../common/random.js";
-import type { Random } from "../common/random.js";
+import { randomInteger } from "../common/random.ts";
+import type { Random } from "../common/random.ts";
 
 export class SeededRandom implements Random {
   #a: number;

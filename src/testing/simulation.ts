@@ -9,9 +9,9 @@
  * Routine events, such as heartbeats, have a timeline of their own. It runs with virtual time,
  * unless `slowdown` holds it back. All other events are always on time.
  */
-import { assert } from "../common/assert.js";
-import { EventQueue } from "./event-queue.js";
-import type { EventOwner, SimulatedEvent } from "./event-queue.js";
+import { assert } from "../common/assert.ts";
+import { EventQueue } from "./event-queue.ts";
+import type { EventOwner, SimulatedEvent } from "./event-queue.ts";
 
 export type { EventOwner, SimulatedEvent };
 

@@ -5,15 +5,15 @@
  * Everything it does is production code, so a program gets the same retries, order, deadlines and
  * errors as in production. The only addition: virtual time moves while a call is awaited.
  */
-import { InternalClient } from "../client/client.js";
-import { ProcessKeepAlive } from "../client/core/process-keep-alive.js";
-import type { RecordLoop } from "../client/grpc/client-log.js";
-import type { ClientOptions } from "../client/grpc/options.js";
-import type { SeededRandom } from "./seeded-random.js";
-import { SimulatedChannels } from "./simulated/channel.js";
-import type { SimulatedNetwork } from "./simulated/network.js";
-import { SimulatedProcess } from "./simulated/process.js";
-import type { VirtualTime } from "./virtual-time.js";
+import { InternalClient } from "../client/client.ts";
+import { ProcessKeepAlive } from "../client/core/process-keep-alive.ts";
+import type { RecordLoop } from "../client/grpc/client-log.ts";
+import type { ClientOptions } from "../client/grpc/options.ts";
+import type { SeededRandom } from "./seeded-random.ts";
+import { SimulatedChannels } from "./simulated/channel.ts";
+import type { SimulatedNetwork } from "./simulated/network.ts";
+import { SimulatedProcess } from "./simulated/process.ts";
+import type { VirtualTime } from "./virtual-time.ts";
 
 /**
  * The options of `Client`, without the clock and the random source, which the simulation provides.

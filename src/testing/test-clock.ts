@@ -2,10 +2,10 @@
  * The clock that a simulated cluster lends to the program under test. The program's own timers then
  * run in virtual time, and in the same order in every run.
  */
-import { callSafely } from "../common/callbacks.js";
-import type { Timer } from "../common/clock.js";
-import { formatValue } from "../common/format-value.js";
-import type { VirtualTime } from "./virtual-time.js";
+import { callSafely } from "../common/callbacks.ts";
+import type { Timer } from "../common/clock.ts";
+import { formatValue } from "../common/format-value.ts";
+import type { VirtualTime } from "./virtual-time.ts";
 
 /** A cluster's virtual clock. You can pass its methods around without binding them. */
 export interface TestClock {

@@ -5,19 +5,19 @@
  * If a test asks for an impossible fault, such as a crash of a node that is down, the method throws
  * at once. Otherwise the test could pass although its fault never happened.
  */
-import type { NodeOptions } from "../agent/options/options.js";
-import { refuseUnknownOptions } from "../client/core/options/known-options.js";
-import { silentLogger } from "../observability/logger.js";
-import type { Logger } from "../observability/logger.js";
-import type { MemberRole } from "../service/api.js";
-import type { SeededRandom } from "./seeded-random.js";
-import { SimulatedDisk } from "./simulated/disk.js";
-import type { DiskCall, DiskVerdict } from "./simulated/disk.js";
-import type { SimulatedNetwork } from "./simulated/network.js";
-import { SimulatedNode } from "./simulated/node.js";
-import type { AdjustParts, NodeLife } from "./simulated/node.js";
-import type { EventOwner, SimulatedEvent } from "./simulation.js";
-import type { VirtualTime } from "./virtual-time.js";
+import type { NodeOptions } from "../agent/options/options.ts";
+import { refuseUnknownOptions } from "../client/core/options/known-options.ts";
+import { silentLogger } from "../observability/logger.ts";
+import type { Logger } from "../observability/logger.ts";
+import type { MemberRole } from "../service/api.ts";
+import type { SeededRandom } from "./seeded-random.ts";
+import { SimulatedDisk } from "./simulated/disk.ts";
+import type { DiskCall, DiskVerdict } from "./simulated/disk.ts";
+import type { SimulatedNetwork } from "./simulated/network.ts";
+import { SimulatedNode } from "./simulated/node.ts";
+import type { AdjustParts, NodeLife } from "./simulated/node.ts";
+import type { EventOwner, SimulatedEvent } from "./simulation.ts";
+import type { VirtualTime } from "./virtual-time.ts";
 
 /** The state of a node. It is `starting` until it answers. */
 export type TestNodeState = "starting" | "running" | "paused" | "down";

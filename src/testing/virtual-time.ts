@@ -17,11 +17,11 @@
  * `followMsMax` passes while the program awaits only loops that follow the log. So an abandoned
  * simulation doesn't keep a program alive for long.
  */
-import { sleep } from "../common/clock.js";
-import type { EventLoop, Timer } from "../common/clock.js";
-import { Handlers } from "./handlers.js";
-import { SimulatedProcess } from "./simulated/process.js";
-import { Simulation } from "./simulation.js";
+import { sleep } from "../common/clock.ts";
+import type { EventLoop, Timer } from "../common/clock.ts";
+import { Handlers } from "./handlers.ts";
+import { SimulatedProcess } from "./simulated/process.ts";
+import { Simulation } from "./simulation.ts";
 
 /** How much virtual time may pass while the program awaits only loops that follow the log. */
 const followMsMax = 600_000;

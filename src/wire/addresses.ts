@@ -7,8 +7,8 @@
  */
 import { isIPv6 } from "node:net";
 
-import { ProglogError } from "../common/errors.js";
-import { formatValue } from "../common/format-value.js";
+import { ProglogError } from "../common/errors.ts";
+import { formatValue } from "../common/format-value.ts";
 
 export interface Address {
   /** A name, an IPv4 address, or an IPv6 address without its brackets. */

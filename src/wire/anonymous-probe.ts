@@ -12,7 +12,7 @@ import type { IncomingHttpHeaders } from "node:http2";
 
 import { status } from "@grpc/grpc-js";
 
-import type { Clock } from "../common/clock.js";
+import type { Clock } from "../common/clock.ts";
 
 /**
  * `open`: the node has served the call. `protected`: it has refused the caller. `late`: this side

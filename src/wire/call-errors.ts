@@ -7,9 +7,9 @@
 import { status } from "@grpc/grpc-js";
 import type { ServiceError } from "@grpc/grpc-js";
 
-import { ProglogError } from "../common/errors.js";
-import type { ErrorCode } from "../common/errors.js";
-import { describedError, isServiceError, noAnswerText } from "./described-error.js";
+import { ProglogError } from "../common/errors.ts";
+import type { ErrorCode } from "../common/errors.ts";
+import { describedError, isServiceError, noAnswerText } from "./described-error.ts";
 
 /**
  * Statuses that a retry wouldn't change. If no node described the error, any other status is

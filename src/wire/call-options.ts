@@ -2,9 +2,9 @@
  * The options of a call to a node, and the handling of its timeout. They are the same for a unary
  * call and for one on a shared stream.
  */
-import type { Limits } from "../common/api/operations.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
+import type { Limits } from "../common/api/operations.ts";
+import type { Clock, Timer } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
 
 /** How often a call that is past its `timeoutMs` checks that waiting may still help. */
 const extensionCheckMs = 100;

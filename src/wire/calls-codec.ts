@@ -4,14 +4,14 @@
  *
  * An encoder writes a message with one item. Such messages can be joined into one.
  */
-import { LogService } from "../gen/log/v1/log.js";
+import { LogService } from "../gen/log/v1/log.ts";
 import {
   fieldBytes,
   FieldReader,
   FieldWriter,
   lengthFieldBytes,
   presentLengthFieldBytes,
-} from "./protobuf.js";
+} from "./protobuf.ts";
 
 export const callsPath = LogService.calls.path;
 

@@ -15,7 +15,7 @@
  */
 import { status } from "@grpc/grpc-js";
 
-import type { Clock } from "../common/clock.js";
+import type { Clock } from "../common/clock.ts";
 
 const resetsMax = 800;
 /** A caller that stays refused does one handshake in this time, not one for each call. */

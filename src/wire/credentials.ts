@@ -14,10 +14,10 @@ import { createSecureContext } from "node:tls";
 import { CallCredentials, ChannelCredentials, Metadata, status } from "@grpc/grpc-js";
 import type { ChannelOptions } from "@grpc/grpc-js";
 
-import { ProglogError } from "../common/errors.js";
-import { isPlainPeer, secure } from "./handshake.js";
-import type { TlsSide } from "./handshake.js";
-import type { TlsFiles } from "./tls/tls-files.js";
+import { ProglogError } from "../common/errors.ts";
+import { isPlainPeer, secure } from "./handshake.ts";
+import type { TlsSide } from "./handshake.ts";
+import type { TlsFiles } from "./tls/tls-files.ts";
 
 type CreateConnector = ChannelCredentials["_createSecureConnector"];
 type SecureConnector = ReturnType<CreateConnector>;

@@ -13,8 +13,8 @@ import type { Duplex } from "node:stream";
 import { checkServerIdentity, connect, createServer } from "node:tls";
 import type { SecureContext, SecureContextOptions, Server, TLSSocket } from "node:tls";
 
-import { isNodeCertificate, nodeDnsName } from "../common/caller.js";
-import type { Caller } from "../common/caller.js";
+import { isNodeCertificate, nodeDnsName } from "../common/caller.ts";
+import type { Caller } from "../common/caller.ts";
 
 /** The certificate of one side, and the authorities that it trusts. */
 export interface TlsSide {

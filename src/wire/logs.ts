@@ -2,18 +2,18 @@
  * Converts logs, their settings and the outcomes of appends to and from their messages. In the
  * messages, offsets, sizes and durations are bigints.
  */
-import type { AppendOutcome, LogDescription, LogSettings } from "../common/api/log-description.js";
-import { numberSettings, pickSettings, spelled, switchesOn } from "../common/api/log-settings.js";
-import type { NumberName, SettingName } from "../common/api/log-settings.js";
-import { ProglogError } from "../common/errors.js";
-import { Outcome as WireOutcome } from "../gen/log/v1/log.js";
+import type { AppendOutcome, LogDescription, LogSettings } from "../common/api/log-description.ts";
+import { numberSettings, pickSettings, spelled, switchesOn } from "../common/api/log-settings.ts";
+import type { NumberName, SettingName } from "../common/api/log-settings.ts";
+import { ProglogError } from "../common/errors.ts";
+import { Outcome as WireOutcome } from "../gen/log/v1/log.ts";
 import type {
   GetOutcomeResponse,
   LogDescription as WireLog,
   PutLogRequest,
   Topic as WireTopic,
-} from "../gen/log/v1/log.js";
-import { offsetFrom } from "./records.js";
+} from "../gen/log/v1/log.ts";
+import { offsetFrom } from "./records.ts";
 
 export function logToWire(log: LogDescription): WireLog {
   return {

@@ -15,17 +15,17 @@ import { connect } from "node:net";
 import { Client } from "@grpc/grpc-js";
 import type { ChannelCredentials, ChannelOptions } from "@grpc/grpc-js";
 
-import type { Clock } from "../common/clock.js";
-import { dialTarget } from "./addresses.js";
-import type { Address } from "./addresses.js";
-import { authorityOf, ManagedCredentials } from "./credentials.js";
-import { missingBytesOf, onTransport, transportOf } from "./link/client-internals.js";
-import type { Transport } from "./link/client-internals.js";
-import { watchLateCall } from "./link/deadline-extension.js";
-import type { LinkWatch } from "./link/link-watch.js";
-import { watchSession } from "./link/session-link.js";
-import { streamInterceptorOf } from "./link/stream-interceptor.js";
-import type { Peer } from "./link/stream-interceptor.js";
+import type { Clock } from "../common/clock.ts";
+import { dialTarget } from "./addresses.ts";
+import type { Address } from "./addresses.ts";
+import { authorityOf, ManagedCredentials } from "./credentials.ts";
+import { missingBytesOf, onTransport, transportOf } from "./link/client-internals.ts";
+import type { Transport } from "./link/client-internals.ts";
+import { watchLateCall } from "./link/deadline-extension.ts";
+import type { LinkWatch } from "./link/link-watch.ts";
+import { watchSession } from "./link/session-link.ts";
+import { streamInterceptorOf } from "./link/stream-interceptor.ts";
+import type { Peer } from "./link/stream-interceptor.ts";
 
 /** The first flow-control window of a session and of each stream in it, in both directions. */
 export const windowBytes = 1024 * 1024;

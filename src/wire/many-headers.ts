@@ -2,9 +2,9 @@
  * A faster codec for single-record messages whose record may have thousands of headers. The
  * generated codec takes a third of a second for the maximum number of headers.
  */
-import { eachHeader, headerCountMax, recordWork } from "../common/record.js";
-import { ConsumeResponse, ProduceRequest, Record as WireRecord } from "../gen/log/v1/log.js";
-import { FieldReader, FieldWriter, lengthFieldBytes, presentLengthFieldBytes } from "./protobuf.js";
+import { eachHeader, headerCountMax, recordWork } from "../common/record.ts";
+import { ConsumeResponse, ProduceRequest, Record as WireRecord } from "../gen/log/v1/log.ts";
+import { FieldReader, FieldWriter, lengthFieldBytes, presentLengthFieldBytes } from "./protobuf.ts";
 
 /** If `headers` is there, the record's own headers are empty. */
 export type SplitRequest = ProduceRequest & { readonly headers?: ReadonlyMap<string, string> };

@@ -15,9 +15,9 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { assert } from "../common/assert.js";
-import { ProglogError } from "../common/errors.js";
-import { writeUtf8 } from "../common/record.js";
+import { assert } from "../common/assert.ts";
+import { ProglogError } from "../common/errors.ts";
+import { writeUtf8 } from "../common/record.ts";
 
 /** An unsigned 64-bit number. If it's above 2^53-1, it's a bigint. */
 export type Uint64 = number | bigint;

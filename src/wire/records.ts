@@ -3,12 +3,12 @@
  *
  * This is where bigints become numbers. An offset above 2^53-1 is refused, not rounded.
  */
-import { withDetails } from "../common/api/record-details.js";
-import { ProglogError } from "../common/errors.js";
-import { headerValueOf } from "../common/record.js";
-import type { LogRecord, RecordContent } from "../common/record.js";
-import { Consistency as WireConsistency } from "../gen/log/v1/log.js";
-import type { Record as WireRecord } from "../gen/log/v1/log.js";
+import { withDetails } from "../common/api/record-details.ts";
+import { ProglogError } from "../common/errors.ts";
+import { headerValueOf } from "../common/record.ts";
+import type { LogRecord, RecordContent } from "../common/record.ts";
+import { Consistency as WireConsistency } from "../gen/log/v1/log.ts";
+import type { Record as WireRecord } from "../gen/log/v1/log.ts";
 
 const offsetMax = BigInt(Number.MAX_SAFE_INTEGER);
 

@@ -2,9 +2,9 @@
  * Converts a series of appends and its results to the messages of `log.v1`, and back. An outcome
  * that this release doesn't know counts as `unknown`.
  */
-import type { SeriesRequest, SeriesResult } from "../common/api/series.js";
-import type { ProduceSeriesRequest, ProduceSeriesResponse } from "../gen/log/v1/log.js";
-import { conditionFromWire, conditionToWire, longFromWire, longToWire } from "./queues/queues.js";
+import type { SeriesRequest, SeriesResult } from "../common/api/series.ts";
+import type { ProduceSeriesRequest, ProduceSeriesResponse } from "../gen/log/v1/log.ts";
+import { conditionFromWire, conditionToWire, longFromWire, longToWire } from "./queues/queues.ts";
 
 export function requestToWire(request: SeriesRequest): ProduceSeriesRequest {
   const appends = request.appends.map(({ records, ifUnchanged, ...append }) => ({

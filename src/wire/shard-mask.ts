@@ -2,7 +2,7 @@
  * The field `shards` of a ConsumeBatches request: 32 bytes, in which bit n % 8 of byte n / 8 stands
  * for shard n.
  */
-import { ProglogError } from "../common/errors.js";
+import { ProglogError } from "../common/errors.ts";
 
 const maskBytes = 32;
 

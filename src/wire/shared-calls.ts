@@ -3,17 +3,17 @@
  * much as a call, so only a caller whose calls succeed and follow each other closely gets one, or
  * one that makes many calls at once.
  */
-import { Features } from "../common/api/features.js";
-import { operations, subjectOf, waitMsOf } from "../common/api/operations.js";
-import type { In, Name, Out } from "../common/api/operations.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { bindings, methodOf } from "./bindings.js";
-import { withoutRefusal } from "./call-errors.js";
-import type { RpcCallOptions } from "./call-options.js";
-import { streamIdleMs } from "./call-stream.js";
-import type { CallStream } from "./call-stream.js";
-import { sharedMax } from "./calls-codec.js";
+import { Features } from "../common/api/features.ts";
+import { operations, subjectOf, waitMsOf } from "../common/api/operations.ts";
+import type { In, Name, Out } from "../common/api/operations.ts";
+import type { Clock } from "../common/clock.ts";
+import { ProglogError } from "../common/errors.ts";
+import { bindings, methodOf } from "./bindings.ts";
+import { withoutRefusal } from "./call-errors.ts";
+import type { RpcCallOptions } from "./call-options.ts";
+import { streamIdleMs } from "./call-stream.ts";
+import type { CallStream } from "./call-stream.ts";
+import { sharedMax } from "./calls-codec.ts";
 
 interface OperationCall<N extends Name> {
   readonly name: N;

@@ -3,9 +3,9 @@
  * lines for the faults and the changes of leader, and bands for the longest outage and the time
  * without a majority.
  */
-import type { Span } from "../e2e/core/soak/summary.js";
-import type { AppendAttempt } from "../simulation/history/history.js";
-import type { Timeline } from "./real-run.js";
+import type { Span } from "../e2e/core/soak/summary.ts";
+import type { AppendAttempt } from "../simulation/history/history.ts";
+import type { Timeline } from "./real-run.ts";
 
 const size = { width: 600, height: 220 };
 const plot = { left: 48, right: 590, top: 46, bottom: 198 };

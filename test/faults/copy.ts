@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
-import { withEdits } from "../simulation/mutants/mutant.js";
-import type { Edit } from "../simulation/mutants/mutant.js";
+import { withEdits } from "../simulation/mutants/mutant.ts";
+import type { Edit } from "../simulation/mutants/mutant.ts";
 
 const root = join(import.meta.dirname, "../..");
 const needed = [
@@ -32,7 +32,7 @@ export async function buildCopy(edits: readonly Edit[]): Promise<string> {
     writeFileSync(path, withEdits(file, readFileSync(path, "utf8"), edits));
   }
   // The commands are among the bundles, and don't need the library.
-  const words = ["--import", "tsx", "scripts/build.ts", "--bundles"];
+  const words = ["scripts/build.ts", "--bundles"];
   const building = promisify(execFile)(process.execPath, words, { cwd: copy });
   process.prependOnceListener("exit", () => building.child.kill("SIGKILL"));
   await building;

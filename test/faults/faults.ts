@@ -9,11 +9,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { help, optionsOf } from "./options.js";
-import type { Options } from "./options.js";
-import { pageOf } from "./page.js";
-import { Report } from "./report.js";
-import { Suite } from "./suite.js";
+import { help, optionsOf } from "./options.ts";
+import type { Options } from "./options.ts";
+import { pageOf } from "./page.ts";
+import { Report } from "./report.ts";
+import { Suite } from "./suite.ts";
 
 function optionsOrExit(): Options {
   try {

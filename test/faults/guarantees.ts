@@ -1,5 +1,5 @@
 /** The guarantees that `npm run faults` checks, and which of them a checker's finding breaks. */
-import type { ViolationKind } from "../simulation/history/violations.js";
+import type { ViolationKind } from "../simulation/history/violations.ts";
 
 export const guarantees = {
   durability: "An acknowledged record is never lost.",

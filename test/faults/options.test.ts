@@ -2,11 +2,11 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { read } from "../repo/tidy/tree.js";
-import { guarantees } from "./guarantees.js";
-import { optionsOf } from "./options.js";
-import type { Options } from "./options.js";
-import { defaultBug, offeredBugs } from "./planted.js";
+import { read } from "../repo/tidy/tree.ts";
+import { guarantees } from "./guarantees.ts";
+import { optionsOf } from "./options.ts";
+import type { Options } from "./options.ts";
+import { defaultBug, offeredBugs } from "./planted.ts";
 
 function parsed(...words: string[]): Options {
   const options = optionsOf(words);

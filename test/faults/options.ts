@@ -3,14 +3,14 @@ import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 
-import type { Mutant } from "../simulation/mutants/mutant.js";
-import { mutants } from "../simulation/mutants/mutants.js";
-import { defaultBug, offeredBugs } from "./planted.js";
-import { realScenarios } from "./real-scenarios.js";
-import type { RealScenario } from "./real-scenarios.js";
-import type { Named } from "./scenario.js";
-import { simulatedScenarios } from "./simulated-scenarios.js";
-import type { SimulatedScenario } from "./simulated-scenarios.js";
+import type { Mutant } from "../simulation/mutants/mutant.ts";
+import { mutants } from "../simulation/mutants/mutants.ts";
+import { defaultBug, offeredBugs } from "./planted.ts";
+import { realScenarios } from "./real-scenarios.ts";
+import type { RealScenario } from "./real-scenarios.ts";
+import type { Named } from "./scenario.ts";
+import { simulatedScenarios } from "./simulated-scenarios.ts";
+import type { SimulatedScenario } from "./simulated-scenarios.ts";
 
 export interface Options {
   readonly seed: number;

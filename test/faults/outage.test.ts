@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
-import { longestOutage } from "./outage.js";
-import { figuresOf } from "./report.js";
+import { longestOutage } from "./outage.ts";
+import { figuresOf } from "./report.ts";
 
 const span = { startMs: 0, endMs: 9_000 };
 const noMajority = { startMs: 2_000, endMs: 7_000 };

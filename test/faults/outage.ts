@@ -1,6 +1,6 @@
 /** An outage is a time in which a majority of the nodes is healthy, but no append is acknowledged. */
-import { availabilityOf } from "../e2e/core/soak/summary.js";
-import type { Span } from "../e2e/core/soak/summary.js";
+import { availabilityOf } from "../e2e/core/soak/summary.ts";
+import type { Span } from "../e2e/core/soak/summary.ts";
 
 export interface Periods {
   /** The time under load. */

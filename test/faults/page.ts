@@ -1,9 +1,9 @@
 /** The page of `--html`: one file with a chart for each real scenario, and without scripts. */
-import { chartOf, escaped } from "./chart.js";
-import { guarantees } from "./guarantees.js";
-import type { RealResult } from "./real-run.js";
-import { figuresOf } from "./report.js";
-import type { Named } from "./scenario.js";
+import { chartOf, escaped } from "./chart.ts";
+import { guarantees } from "./guarantees.ts";
+import type { RealResult } from "./real-run.ts";
+import { figuresOf } from "./report.ts";
+import type { Named } from "./scenario.ts";
 
 const style = `
 :root { --acknowledged: #1f66b3; --failed: #cf2e2e; --fault: #222; --leader: #0b7a45; --outage: #fbe7b2; --down: #e6e6e6; }

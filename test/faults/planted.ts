@@ -2,8 +2,8 @@
  * The planted bugs that `--plant` offers. The scenarios find each of them within a few seeds. Most
  * others need a feature or a search that only `npm run test:mutants` has.
  */
-import type { Mutant } from "../simulation/mutants/mutant.js";
-import { mutants } from "../simulation/mutants/mutants.js";
+import type { Mutant } from "../simulation/mutants/mutant.ts";
+import { mutants } from "../simulation/mutants/mutants.ts";
 
 export const defaultBug = "follower-reads-at-its-own-commit-index";
 

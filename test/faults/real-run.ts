@@ -4,23 +4,23 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { finalLogs, saveEvidence } from "../e2e/core/soak/evidence.js";
-import { LinkedCluster } from "../e2e/core/soak/peer-links.js";
-import { soakFlags, SoakWorkload } from "../e2e/core/soak/soak-workload.js";
-import type { Span } from "../e2e/core/soak/summary.js";
-import { Watch } from "../e2e/core/soak/watch.js";
-import type { Election } from "../e2e/core/soak/watch.js";
-import { check } from "../simulation/history/check.js";
-import type { AppendAttempt, FinalLog, History } from "../simulation/history/history.js";
-import { Chance } from "../simulation/history/random.js";
-import type { DiaryLine } from "../support/cluster/faults.js";
-import type { Launch, NodeProcess } from "../support/cluster/harness.js";
-import { briefly } from "../support/cluster/poll.js";
-import { Breach, guaranteeOf } from "./guarantees.js";
-import { longestOutage } from "./outage.js";
-import type { Periods } from "./outage.js";
-import type { RealScenario } from "./real-scenarios.js";
-import type { Result } from "./scenario.js";
+import { finalLogs, saveEvidence } from "../e2e/core/soak/evidence.ts";
+import { LinkedCluster } from "../e2e/core/soak/peer-links.ts";
+import { soakFlags, SoakWorkload } from "../e2e/core/soak/soak-workload.ts";
+import type { Span } from "../e2e/core/soak/summary.ts";
+import { Watch } from "../e2e/core/soak/watch.ts";
+import type { Election } from "../e2e/core/soak/watch.ts";
+import { check } from "../simulation/history/check.ts";
+import type { AppendAttempt, FinalLog, History } from "../simulation/history/history.ts";
+import { Chance } from "../simulation/history/random.ts";
+import type { DiaryLine } from "../support/cluster/faults.ts";
+import type { Launch, NodeProcess } from "../support/cluster/harness.ts";
+import { briefly } from "../support/cluster/poll.ts";
+import { Breach, guaranteeOf } from "./guarantees.ts";
+import { longestOutage } from "./outage.ts";
+import type { Periods } from "./outage.ts";
+import type { RealScenario } from "./real-scenarios.ts";
+import type { Result } from "./scenario.ts";
 
 const nodeCount = 3;
 const clients = { writers: 6, tails: 3, readers: 3 };

@@ -6,22 +6,22 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 
-import { linkFaults } from "../e2e/core/soak/link-faults.js";
-import { nameOfMessage } from "../e2e/core/soak/messages.js";
-import type { LinkedCluster } from "../e2e/core/soak/peer-links.js";
-import { soakFlags } from "../e2e/core/soak/soak-workload.js";
-import type { SoakWorkload } from "../e2e/core/soak/soak-workload.js";
-import type { Span } from "../e2e/core/soak/summary.js";
-import type { Watch } from "../e2e/core/soak/watch.js";
-import type { Chance } from "../simulation/history/random.js";
-import { counterOf, flipBit, storesOf } from "../support/cluster/damage.js";
-import type { NodeProcess } from "../support/cluster/harness.js";
-import { readAll } from "../support/cluster/http-client.js";
-import { insist, memberOf, removeMember, untilMembers } from "../support/cluster/members.js";
-import { briefly, until } from "../support/cluster/poll.js";
-import { Breach } from "./guarantees.js";
-import type { Guarantee } from "./guarantees.js";
-import type { Named } from "./scenario.js";
+import { linkFaults } from "../e2e/core/soak/link-faults.ts";
+import { nameOfMessage } from "../e2e/core/soak/messages.ts";
+import type { LinkedCluster } from "../e2e/core/soak/peer-links.ts";
+import { soakFlags } from "../e2e/core/soak/soak-workload.ts";
+import type { SoakWorkload } from "../e2e/core/soak/soak-workload.ts";
+import type { Span } from "../e2e/core/soak/summary.ts";
+import type { Watch } from "../e2e/core/soak/watch.ts";
+import type { Chance } from "../simulation/history/random.ts";
+import { counterOf, flipBit, storesOf } from "../support/cluster/damage.ts";
+import type { NodeProcess } from "../support/cluster/harness.ts";
+import { readAll } from "../support/cluster/http-client.ts";
+import { insist, memberOf, removeMember, untilMembers } from "../support/cluster/members.ts";
+import { briefly, until } from "../support/cluster/poll.ts";
+import { Breach } from "./guarantees.ts";
+import type { Guarantee } from "./guarantees.ts";
+import type { Named } from "./scenario.ts";
 
 export interface Scene {
   readonly linked: LinkedCluster;

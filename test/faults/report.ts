@@ -1,10 +1,10 @@
 /** Prints the run for a person to read, and counts the scenarios that passed and failed. */
-import type { Span } from "../e2e/core/soak/summary.js";
-import type { Mutant } from "../simulation/mutants/mutant.js";
-import { alwaysChecked, guarantees } from "./guarantees.js";
-import type { Guarantee } from "./guarantees.js";
-import { lengthMsOf } from "./outage.js";
-import type { Result } from "./scenario.js";
+import type { Span } from "../e2e/core/soak/summary.ts";
+import type { Mutant } from "../simulation/mutants/mutant.ts";
+import { alwaysChecked, guarantees } from "./guarantees.ts";
+import type { Guarantee } from "./guarantees.ts";
+import { lengthMsOf } from "./outage.ts";
+import type { Result } from "./scenario.ts";
 
 const indent = " ".repeat(6);
 /** The harness's errors can quote the status of every node. */

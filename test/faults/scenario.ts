@@ -1,6 +1,6 @@
 /** The types that real and simulated scenarios share. */
-import type { Span } from "../e2e/core/soak/summary.js";
-import type { Breach, Guarantee } from "./guarantees.js";
+import type { Span } from "../e2e/core/soak/summary.ts";
+import type { Breach, Guarantee } from "./guarantees.ts";
 
 export interface Named {
   /** No name is a part of another, so `--only NAME` selects one scenario. */

@@ -1,16 +1,16 @@
 /** Runs one scenario in the simulator, and sums up its seeds. */
 import { availableParallelism } from "node:os";
 
-import { planOf, runOf } from "../simulation/families.js";
-import type { SeedRun } from "../simulation/families.js";
-import { Chance } from "../simulation/history/random.js";
-import type { Edit } from "../simulation/mutants/mutant.js";
-import { replayCommand } from "../simulation/processes/failure.js";
-import { runMany } from "../simulation/processes/many.js";
-import type { SeedResult } from "../simulation/processes/summary.js";
-import { Breach, guaranteeOf } from "./guarantees.js";
-import type { Result } from "./scenario.js";
-import type { SimulatedScenario } from "./simulated-scenarios.js";
+import { planOf, runOf } from "../simulation/families.ts";
+import type { SeedRun } from "../simulation/families.ts";
+import { Chance } from "../simulation/history/random.ts";
+import type { Edit } from "../simulation/mutants/mutant.ts";
+import { replayCommand } from "../simulation/processes/failure.ts";
+import { runMany } from "../simulation/processes/many.ts";
+import type { SeedResult } from "../simulation/processes/summary.ts";
+import { Breach, guaranteeOf } from "./guarantees.ts";
+import type { Result } from "./scenario.ts";
+import type { SimulatedScenario } from "./simulated-scenarios.ts";
 
 /** Seeds are skipped if each class of faults would strike less often than this, on average. */
 const classMeanMsMax = 2_500;

@@ -2,8 +2,8 @@
  * The scenarios of the simulator, for faults that real nodes can't get without root. Each one runs
  * seeds of the family `core` whose plans have its faults. Those seeds have other faults too.
  */
-import type { FaultClass } from "../simulation/plan.js";
-import type { Named } from "./scenario.js";
+import type { FaultClass } from "../simulation/plan.ts";
+import type { Named } from "./scenario.ts";
 
 export interface SimulatedScenario extends Named {
   /** A seed must plan all of these. */

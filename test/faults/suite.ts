@@ -2,16 +2,16 @@
  * Decides which scenario runs next. A round runs each chosen scenario once, and each further round
  * takes the next seed. A scenario depends only on its seed, so it can be repeated alone.
  */
-import { editsOf } from "../simulation/mutants/mutant.js";
-import type { Edit } from "../simulation/mutants/mutant.js";
-import { buildCopy } from "./copy.js";
-import type { Options } from "./options.js";
-import { sectionOf } from "./page.js";
-import { runReal } from "./real-run.js";
-import type { Report } from "./report.js";
-import type { Named, Result } from "./scenario.js";
-import { simulatedScenarios } from "./simulated-scenarios.js";
-import type { SimulatedScenario } from "./simulated-scenarios.js";
+import { editsOf } from "../simulation/mutants/mutant.ts";
+import type { Edit } from "../simulation/mutants/mutant.ts";
+import { buildCopy } from "./copy.ts";
+import type { Options } from "./options.ts";
+import { sectionOf } from "./page.ts";
+import { runReal } from "./real-run.ts";
+import type { Report } from "./report.ts";
+import type { Named, Result } from "./scenario.ts";
+import { simulatedScenarios } from "./simulated-scenarios.ts";
+import type { SimulatedScenario } from "./simulated-scenarios.ts";
 
 /** How many more rounds the simulator gets if the chosen scenarios miss a planted bug. */
 const searchRoundsMax = 10;
@@ -88,7 +88,7 @@ export class Suite {
       if (isOver()) return;
       if (at === 0) this.#report.heading(heading);
       // Loading the simulator takes seconds, so runs that don't need it skip that.
-      const { runSimulated } = await import("./simulated-run.js");
+      const { runSimulated } = await import("./simulated-run.ts");
       await this.#attempt(scenario, seed, async () => runSimulated(scenario, setup));
     }
   }

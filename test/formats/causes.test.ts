@@ -1,12 +1,12 @@
 /** Events have causes, and queues have tenants, from format 10 on (write-causes.ts). */
 import { describe, expect, test } from "vitest";
 
-import { ask, everything, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
-import type { Saved } from "./write-events.js";
+import { ask, everything, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
+import type { Saved } from "./write-events.ts";
 
 let answers: Saved;
 

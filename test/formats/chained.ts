@@ -3,9 +3,9 @@ import { once } from "node:events";
 
 import { credentials } from "@grpc/grpc-js";
 
-import { encodeRecords } from "../../src/common/record.js";
-import { LogClient, ProduceBatchRequest } from "../../src/gen/log/v1/log.js";
-import type { ProduceBatchResponse } from "../../src/gen/log/v1/log.js";
+import { encodeRecords } from "../../src/common/record.ts";
+import { LogClient, ProduceBatchRequest } from "../../src/gen/log/v1/log.ts";
+import type { ProduceBatchResponse } from "../../src/gen/log/v1/log.ts";
 
 /** Appends one record to the default log. The first sequence is 1. */
 export async function sendChained(

@@ -8,17 +8,17 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import type { EmbeddedNode } from "../../src/index.js";
-import type { Checkpoint } from "../../src/storage/checkpoint/checkpoint.js";
-import { readCheckpointFiles } from "../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { NodeDisk } from "../../src/storage/disk/node-disk.js";
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { until } from "../support/cluster/poll.js";
-import { freePort } from "../support/cluster/ports.js";
-import { ask } from "./answers.js";
-import { unpackFormat } from "./packed.js";
-import type { Writer } from "./write-cluster.js";
+import { startNode } from "../../src/index.ts";
+import type { EmbeddedNode } from "../../src/index.ts";
+import type { Checkpoint } from "../../src/storage/checkpoint/checkpoint.ts";
+import { readCheckpointFiles } from "../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { NodeDisk } from "../../src/storage/disk/node-disk.ts";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { until } from "../support/cluster/poll.ts";
+import { freePort } from "../support/cluster/ports.ts";
+import { ask } from "./answers.ts";
+import { unpackFormat } from "./packed.ts";
+import type { Writer } from "./write-cluster.ts";
 
 const names = ["n1", "n2", "n3"];
 

@@ -4,12 +4,12 @@
  */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../src/common/record.js";
+import { encodeRecords } from "../../src/common/record.ts";
 import {
   CompactedFrames,
   removedBy,
-} from "../../src/storage/commit-log/cleaning/compacted-frames.js";
-import { frameHeaderBytes } from "../../src/storage/frame.js";
+} from "../../src/storage/commit-log/cleaning/compacted-frames.ts";
+import { frameHeaderBytes } from "../../src/storage/frame.ts";
 
 /** Rewrites batches of records that start at offset 42, and are 200 ms apart. */
 function rewrite(batches: readonly (readonly string[])[], runs: readonly number[]): Buffer[] {

@@ -3,15 +3,15 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { until } from "../support/cluster/poll.js";
-import { ask, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { sendChained } from "./chained.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
-import type { Saved } from "./write-events.js";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { until } from "../support/cluster/poll.ts";
+import { ask, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { sendChained } from "./chained.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
+import type { Saved } from "./write-events.ts";
 
 let answers: Saved;
 

@@ -7,9 +7,9 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import type { EmbeddedNode } from "../../src/index.js";
-import { unpackFormat } from "./packed.js";
+import { startNode } from "../../src/index.ts";
+import type { EmbeddedNode } from "../../src/index.ts";
+import { unpackFormat } from "./packed.ts";
 
 async function textsOf({ client }: EmbeddedNode, log: string): Promise<string[]> {
   const texts: string[] = [];

@@ -1,9 +1,9 @@
 /** From format 12 on, claims lapse, and logs remember their deleted queues (write-lapses.ts). */
 import { expect, test } from "vitest";
 
-import { ask } from "./answers.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode } from "./unpacked.js";
+import { ask } from "./answers.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode } from "./unpacked.ts";
 
 unpackForEach("12-lapses", () => undefined);
 

@@ -3,10 +3,10 @@ import { readdir, rm } from "node:fs/promises";
 
 import { describe, expect, test } from "vitest";
 
-import { Client } from "../../src/index.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
+import { Client } from "../../src/index.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
 
 let keys: readonly string[];
 

@@ -4,7 +4,7 @@ import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 
-import { errorXml, mockStore } from "../unit/agent/bucket/mock-store.js";
+import { errorXml, mockStore } from "../unit/agent/bucket/mock-store.ts";
 
 type Objects = Map<string, Buffer>;
 

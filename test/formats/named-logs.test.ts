@@ -8,11 +8,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import { ask, everything } from "./answers.js";
-import type { LogAnswers } from "./answers.js";
-import { unpackFormat } from "./packed.js";
-import { restoreInto } from "./unpacked.js";
+import { startNode } from "../../src/index.ts";
+import { ask, everything } from "./answers.ts";
+import type { LogAnswers } from "./answers.ts";
+import { unpackFormat } from "./packed.ts";
+import { restoreInto } from "./unpacked.ts";
 
 let directory: string;
 let answers: Record<string, LogAnswers>;

@@ -9,11 +9,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import type { EmbeddedNode } from "../../src/index.js";
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { unpackFormat } from "./packed.js";
-import { restoreInto } from "./unpacked.js";
+import { startNode } from "../../src/index.ts";
+import type { EmbeddedNode } from "../../src/index.ts";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { unpackFormat } from "./packed.ts";
+import { restoreInto } from "./unpacked.ts";
 
 const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
 const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };

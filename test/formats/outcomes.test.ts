@@ -3,13 +3,13 @@ import { readdir } from "node:fs/promises";
 
 import { expect, test } from "vitest";
 
-import { markOf } from "../../src/storage/bucket/writers.js";
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { ask, everything, queuesOf } from "./answers.js";
-import type { LogAnswers, QueueAnswers } from "./answers.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
+import { markOf } from "../../src/storage/bucket/writers.ts";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { ask, everything, queuesOf } from "./answers.ts";
+import type { LogAnswers, QueueAnswers } from "./answers.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
 
 let answers: {
   readonly logs: Record<string, LogAnswers>;

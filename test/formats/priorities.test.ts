@@ -4,17 +4,17 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../src/client/http.js";
-import { entryOfMarker } from "../../src/storage/bucket/objects.js";
-import { PieceFile } from "../../src/storage/commit-log/pieces/piece-file.js";
-import { NodeDisk } from "../../src/storage/disk/node-disk.js";
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { ask, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
-import type { Saved } from "./write-priorities.js";
+import { HttpClient } from "../../src/client/http.ts";
+import { entryOfMarker } from "../../src/storage/bucket/objects.ts";
+import { PieceFile } from "../../src/storage/commit-log/pieces/piece-file.ts";
+import { NodeDisk } from "../../src/storage/disk/node-disk.ts";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { ask, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
+import type { Saved } from "./write-priorities.ts";
 
 const levelFloors = [10_001, 10_002, 0, 10_000, 10_002];
 

@@ -4,15 +4,15 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 
-import { openBucket } from "../../src/agent/bucket/open-bucket.js";
-import { listAll } from "../../src/storage/bucket/bucket.js";
-import type { Bucket } from "../../src/storage/bucket/bucket.js";
-import { TestCluster } from "../support/cluster/harness.js";
-import { until } from "../support/cluster/poll.js";
-import { s3Environment, S3Server } from "../support/s3-server.js";
-import { ask } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { pack } from "./packed.js";
+import { openBucket } from "../../src/agent/bucket/open-bucket.ts";
+import { listAll } from "../../src/storage/bucket/bucket.ts";
+import type { Bucket } from "../../src/storage/bucket/bucket.ts";
+import { TestCluster } from "../support/cluster/harness.ts";
+import { until } from "../support/cluster/poll.ts";
+import { s3Environment, S3Server } from "../support/s3-server.ts";
+import { ask } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { pack } from "./packed.ts";
 
 /** By then, a node has saved the checkpoints that follow a start or a rewrite. */
 export const settleMs = 8000;

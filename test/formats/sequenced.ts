@@ -1,7 +1,7 @@
 /** An idempotent producer of Kafka whose sequence numbers the caller chooses. */
-import * as t from "../../src/kafka/wire/types.js";
-import { RawClient } from "../e2e/kafka/raw-client.js";
-import { batchOf, recordWith } from "../support/kafka-batches.js";
+import * as t from "../../src/kafka/wire/types.ts";
+import { RawClient } from "../e2e/kafka/raw-client.ts";
+import { batchOf, recordWith } from "../support/kafka-batches.ts";
 
 const byTopic = <Item>(item: t.Type<Item>) =>
   t.list(t.struct({ name: t.string, parts: t.list(item) }));

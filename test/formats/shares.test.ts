@@ -1,11 +1,11 @@
 /** Cursors can be shared from format 11 on (write-shares.ts). */
 import { expect, test } from "vitest";
 
-import { Client } from "../../src/index.js";
-import { ask } from "./answers.js";
-import { serveBucket } from "./memory-store.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
+import { Client } from "../../src/index.ts";
+import { ask } from "./answers.ts";
+import { serveBucket } from "./memory-store.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
 
 unpackForEach("11-shares", () => undefined);
 

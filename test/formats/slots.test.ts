@@ -3,11 +3,11 @@ import { readdirSync, rmSync } from "node:fs";
 
 import { expect, test } from "vitest";
 
-import { nodeOptions } from "../../src/agent/options/options.js";
-import { openVolume, startInSlot } from "../../src/agent/slots/start.js";
-import { silentLogger } from "../../src/observability/logger.js";
-import { ask, everything } from "./answers.js";
-import { pathOf, unpackForEach, withNode } from "./unpacked.js";
+import { nodeOptions } from "../../src/agent/options/options.ts";
+import { openVolume, startInSlot } from "../../src/agent/slots/start.ts";
+import { silentLogger } from "../../src/observability/logger.ts";
+import { ask, everything } from "./answers.ts";
+import { pathOf, unpackForEach, withNode } from "./unpacked.ts";
 
 let saved: { nodeId: string; clusterId: string; rpcAddr: string; answers: object };
 

@@ -6,14 +6,14 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { allSegments } from "../../src/storage/checkpoint/checkpoint.js";
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { ask, everything, listsOf, queuesOf } from "./answers.js";
-import type { Answer, LogAnswers, QueueAnswers } from "./answers.js";
-import { serveBucket } from "./memory-store.js";
-import { sendPair } from "./sequenced.js";
-import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.js";
-import type { Addresses } from "./unpacked.js";
+import { allSegments } from "../../src/storage/checkpoint/checkpoint.ts";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { ask, everything, listsOf, queuesOf } from "./answers.ts";
+import type { Answer, LogAnswers, QueueAnswers } from "./answers.ts";
+import { serveBucket } from "./memory-store.ts";
+import { sendPair } from "./sequenced.ts";
+import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
 
 let answers: {
   readonly logs: Record<string, LogAnswers>;

@@ -6,13 +6,13 @@ import { join } from "node:path";
 import { ConfigResourceTypes } from "kafkajs";
 import { expect, onTestFinished, test } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
-import { freePort } from "../support/cluster/ports.js";
-import { ask, everything } from "./answers.js";
-import type { LogAnswers } from "./answers.js";
-import { unpackFormat } from "./packed.js";
-import { restoreInto } from "./unpacked.js";
+import { startNode } from "../../src/index.ts";
+import { kafkaJs } from "../e2e/kafka/kafka-cluster.ts";
+import { freePort } from "../support/cluster/ports.ts";
+import { ask, everything } from "./answers.ts";
+import type { LogAnswers } from "./answers.ts";
+import { unpackFormat } from "./packed.ts";
+import { restoreInto } from "./unpacked.ts";
 
 test.each(["data", "restored"])("the directory %s has everything", async (name) => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-format-"));

@@ -5,12 +5,12 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, vi } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { freePort } from "../support/cluster/ports.js";
-import { runWith } from "../unit/cli/proglog/run-with.js";
-import type { Answer } from "./answers.js";
-import { unpackFormat } from "./packed.js";
+import { startNode } from "../../src/index.ts";
+import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { freePort } from "../support/cluster/ports.ts";
+import { runWith } from "../unit/cli/proglog/run-with.ts";
+import type { Answer } from "./answers.ts";
+import { unpackFormat } from "./packed.ts";
 
 let directory: string;
 

@@ -5,17 +5,17 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 
-import { startNode } from "../../src/index.js";
-import { codes } from "../../src/kafka/wire/codes.js";
-import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
-import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
-import { freePort } from "../support/cluster/ports.js";
-import { ask, everything, queuesOf } from "./answers.js";
-import type { Answer, LogAnswers, QueueAnswers } from "./answers.js";
-import { unpackFormat } from "./packed.js";
-import { restoreInto } from "./unpacked.js";
-import { sendPair } from "./sequenced.js";
+import { startNode } from "../../src/index.ts";
+import { codes } from "../../src/kafka/wire/codes.ts";
+import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
+import { kafkaJs } from "../e2e/kafka/kafka-cluster.ts";
+import { freePort } from "../support/cluster/ports.ts";
+import { ask, everything, queuesOf } from "./answers.ts";
+import type { Answer, LogAnswers, QueueAnswers } from "./answers.ts";
+import { unpackFormat } from "./packed.ts";
+import { restoreInto } from "./unpacked.ts";
+import { sendPair } from "./sequenced.ts";
 
 let directory: string;
 let answers: {

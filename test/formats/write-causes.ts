@@ -1,15 +1,15 @@
 /**
  * Lets a release write jobs that failed with a cause, and from format 10 on, a queue with tenants.
- * It needs Garage: `tsx test/formats/write-causes.ts CHECKOUT FORMAT > format-FORMAT-causes.json`.
+ * It needs Garage: `node test/formats/write-causes.ts CHECKOUT FORMAT > format-FORMAT-causes.json`.
  * Never write the file of a released format again.
  *
  * The logs with `after` in their names are only in the node's Raft log.
  */
 import { setTimeout } from "node:timers/promises";
 
-import { everything, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { everything, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 const [checkout = ".", format = ""] = process.argv.slice(2);
 const release = await ReleaseNode.prepare(checkout, []);

@@ -1,7 +1,7 @@
 /**
  * Lets three nodes of a release store records, kills them all under load, and prints their
  * directories as one file (packed.ts):
- * `tsx test/formats/write-cluster.ts CHECKOUT > test/formats/format-FORMAT-cluster.json`.
+ * `node test/formats/write-cluster.ts CHECKOUT > test/formats/format-FORMAT-cluster.json`.
  *
  * A stop saves a checkpoint. Each node is restarted at another time, so their checkpoints are at
  * different entries. `writers.json` has what each producer was answered.
@@ -10,10 +10,10 @@ import { writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 
-import { TestCluster } from "../support/cluster/harness.js";
-import { briefly, until } from "../support/cluster/poll.js";
-import { ask } from "./answers.js";
-import { pack } from "./packed.js";
+import { TestCluster } from "../support/cluster/harness.ts";
+import { briefly, until } from "../support/cluster/poll.ts";
+import { ask } from "./answers.ts";
+import { pack } from "./packed.ts";
 
 /** A producer, whose record with the sequence N is `ID N`. It had one more append in flight. */
 export interface Writer {

@@ -1,6 +1,6 @@
 /**
  * Lets a release write what 0.7.0 has added, as write.ts does for logs. It needs Garage:
- * `tsx test/formats/write-events.ts CHECKOUT > test/formats/format-FORMAT-events.json`.
+ * `node test/formats/write-events.ts CHECKOUT > test/formats/format-FORMAT-events.json`.
  * Never write the file of a released format again.
  *
  * - `data/` is of a node that was killed. Logs with `after` in their names, and the last chained
@@ -11,10 +11,10 @@
  */
 import { setTimeout } from "node:timers/promises";
 
-import { everything, queuesOf } from "./answers.js";
-import type { Answer, LogAnswers, QueueAnswers } from "./answers.js";
-import { sendChained } from "./chained.js";
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { everything, queuesOf } from "./answers.ts";
+import type { Answer, LogAnswers, QueueAnswers } from "./answers.ts";
+import { sendChained } from "./chained.ts";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 /** What `answers.json` has. */
 export interface Saved {

@@ -1,16 +1,16 @@
 /**
  * Lets a release write lapsed and resumed claims, deleted queues that had finished a job, and dead
  * jobs without `deadMs`.
- * It needs Garage: `tsx test/formats/write-lapses.ts CHECKOUT > format-12-lapses.json`.
+ * It needs Garage: `node test/formats/write-lapses.ts CHECKOUT > format-12-lapses.json`.
  * Never write the file of a released format again.
  *
  * The logs whose names start with `after` are only in the node's Raft log.
  */
 import { setTimeout } from "node:timers/promises";
 
-import { until } from "../support/cluster/poll.js";
-import type { Answer } from "./answers.js";
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { until } from "../support/cluster/poll.ts";
+import type { Answer } from "./answers.ts";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 const [checkout = "."] = process.argv.slice(2);
 const release = await ReleaseNode.prepare(checkout, []);

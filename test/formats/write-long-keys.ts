@@ -1,11 +1,11 @@
 /**
  * Lets a release write keys of all lengths into a run, a segment and an object's key blocks. It
- * needs Garage: `tsx test/formats/write-long-keys.ts CHECKOUT > format-FORMAT-long-keys.json`.
+ * needs Garage: `node test/formats/write-long-keys.ts CHECKOUT > format-FORMAT-long-keys.json`.
  * Never write the file of a released format again.
  */
 import { setTimeout } from "node:timers/promises";
 
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 const [checkout = "."] = process.argv.slice(2);
 const release = await ReleaseNode.prepare(checkout, []);

@@ -1,6 +1,6 @@
 /**
  * Lets a release write everything that format 5 has added, as write.ts does for logs. It needs
- * Garage: `tsx test/formats/write-outcomes.ts CHECKOUT > test/formats/format-FORMAT-outcomes.json`.
+ * Garage: `node test/formats/write-outcomes.ts CHECKOUT > test/formats/format-FORMAT-outcomes.json`.
  * Never write the file of a released format again.
  *
  * - `data/` is of a killed node. Logs with `after` in their names are only in its Raft log.
@@ -8,10 +8,10 @@
  */
 import { setTimeout } from "node:timers/promises";
 
-import { listAll } from "../../src/storage/bucket/bucket.js";
-import { everything, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { listAll } from "../../src/storage/bucket/bucket.ts";
+import { everything, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 const release = await ReleaseNode.prepare(process.argv[2] ?? ".", []);
 const { must } = release;

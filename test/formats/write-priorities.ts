@@ -1,6 +1,6 @@
 /**
  * Lets a release write all that 0.6.0 has added, as write.ts does for logs. It needs Garage:
- * `tsx test/formats/write-priorities.ts CHECKOUT > test/formats/format-FORMAT-priorities.json`.
+ * `node test/formats/write-priorities.ts CHECKOUT > test/formats/format-FORMAT-priorities.json`.
  * Never write the file of a released format again.
  *
  * - `data/` is of a node that was recovered twice, and later killed. Logs and queues with `after`
@@ -11,10 +11,10 @@ import os from "node:os";
 import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 
-import type * as http from "../../src/client/http.js";
-import { queuesOf } from "./answers.js";
-import type { Answer, QueueAnswers } from "./answers.js";
-import { ReleaseNode, settleMs } from "./release-node.js";
+import type * as http from "../../src/client/http.ts";
+import { queuesOf } from "./answers.ts";
+import type { Answer, QueueAnswers } from "./answers.ts";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 /** What `answers.json` has. */
 export interface Saved {

@@ -1,16 +1,16 @@
 /**
  * Lets a release write rewound queues, and queues with strict order, some with pending erasures.
- * It needs Garage: `tsx test/formats/write-rewinds.ts CHECKOUT > format-12-rewinds.json`.
+ * It needs Garage: `node test/formats/write-rewinds.ts CHECKOUT > format-12-rewinds.json`.
  * Never write the file of a released format again.
  *
  * The logs whose names end with `after` are only in the node's Raft log.
  */
 import { setTimeout } from "node:timers/promises";
 
-import { until } from "../support/cluster/poll.js";
-import { queuesOf } from "./answers.js";
-import type { Answer, QueueAnswers } from "./answers.js";
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { until } from "../support/cluster/poll.ts";
+import { queuesOf } from "./answers.ts";
+import type { Answer, QueueAnswers } from "./answers.ts";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 /** What `answers.json` has. */
 export interface Saved {

@@ -1,13 +1,13 @@
 /**
  * Lets a release write shared cursors, whose shards stand at different offsets.
- * It needs Garage: `tsx test/formats/write-shares.ts CHECKOUT > format-11-shares.json`.
+ * It needs Garage: `node test/formats/write-shares.ts CHECKOUT > format-11-shares.json`.
  * Never write the file of a released format again.
  *
  * The log `after` is only in the node's Raft log.
  */
 import { setTimeout } from "node:timers/promises";
 
-import { ReleaseNode, settleMs } from "./release-node.js";
+import { ReleaseNode, settleMs } from "./release-node.ts";
 
 const [checkout = "."] = process.argv.slice(2);
 const release = await ReleaseNode.prepare(checkout, []);

@@ -1,6 +1,6 @@
 /**
  * Lets a release move the node of format-8.json into a slot, as an upgrade under Compose does:
- * `tsx test/formats/write-slots.ts CHECKOUT > test/formats/format-FORMAT-slots.json`.
+ * `node test/formats/write-slots.ts CHECKOUT > test/formats/format-FORMAT-slots.json`.
  *
  * The node appends one more record, and is killed. `slots/` is the named volume, `data/` is what
  * stays in the replica's own volume, and `answers.json` has what the node answered last.
@@ -8,10 +8,10 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { TestCluster } from "../support/cluster/harness.js";
-import { ask, everything } from "./answers.js";
-import { pack, unpackFormat } from "./packed.js";
-import { sizes } from "./release-node.js";
+import { TestCluster } from "../support/cluster/harness.ts";
+import { ask, everything } from "./answers.ts";
+import { pack, unpackFormat } from "./packed.ts";
+import { sizes } from "./release-node.ts";
 
 const [checkout = "."] = process.argv.slice(2);
 const cluster = new TestCluster();

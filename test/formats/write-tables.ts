@@ -1,6 +1,6 @@
 /**
  * Lets a release write everything that format 4 has added, as write.ts does for logs. It needs
- * Garage: `tsx test/formats/write-tables.ts CHECKOUT > test/formats/format-FORMAT-tables.json`.
+ * Garage: `node test/formats/write-tables.ts CHECKOUT > test/formats/format-FORMAT-tables.json`.
  * Never write the file of a released format again.
  *
  * - `data/` is of a killed node. Logs with `after` in their names are only in its Raft log.
@@ -12,14 +12,14 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 
-import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
-import { TestCluster } from "../support/cluster/harness.js";
-import { until } from "../support/cluster/poll.js";
-import { freePort } from "../support/cluster/ports.js";
-import { everything, listsOf, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { ReleaseNode, settleMs, sizes } from "./release-node.js";
-import { sendPair } from "./sequenced.js";
+import { kafkaJs } from "../e2e/kafka/kafka-cluster.ts";
+import { TestCluster } from "../support/cluster/harness.ts";
+import { until } from "../support/cluster/poll.ts";
+import { freePort } from "../support/cluster/ports.ts";
+import { everything, listsOf, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { ReleaseNode, settleMs, sizes } from "./release-node.ts";
+import { sendPair } from "./sequenced.ts";
 
 const [checkout = "."] = process.argv.slice(2);
 const dayMs = 86_400_000;

@@ -1,15 +1,15 @@
 /**
  * Writes what format 3 stores for Kafka's clients and delayed jobs, as write.ts does for the rest:
- * `tsx test/formats/write-topics.ts > test/formats/format-3-topics.json`. Never write the file of a
+ * `node test/formats/write-topics.ts > test/formats/format-3-topics.json`. Never write the file of a
  * released format again.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { brokersOf, kafkaJs, startKafkaCluster } from "../e2e/kafka/kafka-cluster.js";
-import { ask, everything } from "./answers.js";
-import { pack } from "./packed.js";
+import { brokersOf, kafkaJs, startKafkaCluster } from "../e2e/kafka/kafka-cluster.ts";
+import { ask, everything } from "./answers.ts";
+import { pack } from "./packed.ts";
 
 const flags = ["--segment-bytes", "1MiB", "--raft-log-file-bytes", "2MiB"];
 const cluster = await startKafkaCluster({ nodeCount: 1, flags });

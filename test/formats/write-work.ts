@@ -1,6 +1,6 @@
 /**
  * Lets a release write queues in the middle of their work and topics that are in use, as write.ts
- * does for logs: `tsx test/formats/write-work.ts CHECKOUT > test/formats/format-FORMAT-work.json`.
+ * does for logs: `node test/formats/write-work.ts CHECKOUT > test/formats/format-FORMAT-work.json`.
  * Never write the file of a released format again.
  *
  * What has `before` in its name is in the checkpoint. What has `after` is only in the Raft log.
@@ -10,13 +10,13 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 
-import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
-import { TestCluster } from "../support/cluster/harness.js";
-import { freePort } from "../support/cluster/ports.js";
-import { ask, everything, queuesOf } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { pack } from "./packed.js";
-import { sendPair } from "./sequenced.js";
+import { kafkaJs } from "../e2e/kafka/kafka-cluster.ts";
+import { TestCluster } from "../support/cluster/harness.ts";
+import { freePort } from "../support/cluster/ports.ts";
+import { ask, everything, queuesOf } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { pack } from "./packed.ts";
+import { sendPair } from "./sequenced.ts";
 
 const [checkout = "."] = process.argv.slice(2);
 const kafkaAddr = `127.0.0.1:${await freePort()}`;

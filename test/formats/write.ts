@@ -2,7 +2,7 @@
  * Lets a release write a data directory and backups, and prints them as one file (packed.ts).
  *
  * To add a format, build the first release that writes it, and run
- * `tsx test/formats/write.ts CHECKOUT FORMAT > test/formats/format-FORMAT.json`. Then format the
+ * `node test/formats/write.ts CHECKOUT FORMAT > test/formats/format-FORMAT.json`. Then format the
  * file. Never write the file of a released format again.
  *
  * The node is stopped once, which saves a checkpoint, and is killed in the end. `answers.json` has
@@ -15,9 +15,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 
-import { ask, everything } from "./answers.js";
-import type { Answer } from "./answers.js";
-import { pack } from "./packed.js";
+import { ask, everything } from "./answers.ts";
+import type { Answer } from "./answers.ts";
+import { pack } from "./packed.ts";
 
 const [checkout = ".", format = ""] = process.argv.slice(2);
 const basePort = Number(process.env["BASE_PORT"] ?? 35_010);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { StartError, UsageError, startNode } from "../../src/index.js";
+import { StartError, UsageError, startNode } from "../../src/index.ts";
 
 const addresses = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
 

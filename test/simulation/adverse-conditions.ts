@@ -2,8 +2,8 @@
  * The adverse conditions that a seed chooses: wall clocks that are wrong (wall-clocks.ts), requests
  * that arrive seconds late (late-requests.ts), and one key that has most of the jobs.
  */
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { Plan } from "./plan.js";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { Plan } from "./plan.ts";
 
 export interface AdverseConditions {
   /** Mean time between two jumps of wall clocks; Infinity if they never jump. */

@@ -9,14 +9,14 @@
  * before it. Only the frames of a Raft log that no mark covers yet are spared: damage there can't be
  * told from a torn write (docs/internals/formats.md).
  */
-import { frameHeaderBytes } from "../../src/storage/frame.js";
-import { raftFileHeaderBytes } from "../../src/storage/raft-log/raft-file.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { SimulatedDirectory, SimulatedInode } from "../../src/testing/simulated/file-system.js";
-import type { SimulatedNode } from "../../src/testing/simulated/node.js";
-import { markedEnd, markPath, namedSegments, provenBytes } from "./durable-image.js";
-import type { Faults } from "./faults.js";
-import type { World } from "./world.js";
+import { frameHeaderBytes } from "../../src/storage/frame.ts";
+import { raftFileHeaderBytes } from "../../src/storage/raft-log/raft-file.ts";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import { SimulatedDirectory, SimulatedInode } from "../../src/testing/simulated/file-system.ts";
+import type { SimulatedNode } from "../../src/testing/simulated/node.ts";
+import { markedEnd, markPath, namedSegments, provenBytes } from "./durable-image.ts";
+import type { Faults } from "./faults.ts";
+import type { World } from "./world.ts";
 
 const lookMs = 100;
 /** Damaged data is set aside here. Nobody reads it again. */

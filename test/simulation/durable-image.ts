@@ -5,27 +5,27 @@
 import { hash } from "node:crypto";
 import { brotliDecompressSync, crc32 } from "node:zlib";
 
-import type { Configuration } from "../../src/raft/index.js";
+import type { Configuration } from "../../src/raft/index.ts";
 import {
   frameBody,
   frameBytesOf,
   frameKinds,
   isBodyValid,
   readHeader,
-} from "../../src/storage/frame.js";
+} from "../../src/storage/frame.ts";
 import {
   raftFileHeaderBytes,
   raftFileName,
   sequenceOf,
-} from "../../src/storage/raft-log/raft-file.js";
-import { isLocal } from "../../src/storage/checkpoint/checkpoint.js";
-import type { LogState, NamedLogs } from "../../src/storage/checkpoint/checkpoint.js";
-import type { SegmentRef } from "../../src/storage/commit-log/segment.js";
-import { segmentPath } from "../../src/storage/commit-log/segment.js";
-import { checkpointFile } from "../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../src/testing/simulated/disk.js";
-import type { SparseImage } from "../../src/testing/simulated/file-system.js";
-import { SimulatedDirectory, SimulatedInode } from "../../src/testing/simulated/file-system.js";
+} from "../../src/storage/raft-log/raft-file.ts";
+import { isLocal } from "../../src/storage/checkpoint/checkpoint.ts";
+import type { LogState, NamedLogs } from "../../src/storage/checkpoint/checkpoint.ts";
+import type { SegmentRef } from "../../src/storage/commit-log/segment.ts";
+import { segmentPath } from "../../src/storage/commit-log/segment.ts";
+import { checkpointFile } from "../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../src/testing/simulated/disk.ts";
+import type { SparseImage } from "../../src/testing/simulated/file-system.ts";
+import { SimulatedDirectory, SimulatedInode } from "../../src/testing/simulated/file-system.ts";
 
 export interface DurableImage {
   readonly term: number;

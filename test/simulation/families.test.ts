@@ -1,11 +1,11 @@
 /** The simulator's part of `npm test`: a fixed seed of each family, and how seeds are chosen. */
 import { expect, test } from "vitest";
 
-import { familyNames, planOf, runOf } from "./families.js";
-import { runMany } from "./processes/many.js";
-import { firstSeedOf, searchLength, searchRuns } from "./processes/search.js";
-import { Summary, unfinished } from "./processes/summary.js";
-import { runSeed } from "./run.js";
+import { familyNames, planOf, runOf } from "./families.ts";
+import { runMany } from "./processes/many.ts";
+import { firstSeedOf, searchLength, searchRuns } from "./processes/search.ts";
+import { Summary, unfinished } from "./processes/summary.ts";
+import { runSeed } from "./run.ts";
 
 test("a seed of each family passes", async () => {
   const failures: string[] = [];

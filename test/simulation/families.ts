@@ -1,19 +1,19 @@
 /** The families of runs. A family says which features a run has, and its seed decides the rest. */
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { withAdverseConditions, withBlackouts } from "./adverse-conditions.js";
-import { withBucket, withMishap } from "./bucket/plan.js";
-import { withDisasterRecoveries } from "./disaster-recovery/plan.js";
-import { withSmallDisks } from "./disk-space/plan.js";
-import { withLateAnswers } from "./late-answers.js";
-import { withBurst } from "./liveness/burst.js";
-import { withLastingFaults } from "./liveness/lasting-faults.js";
-import { withSlowTenants } from "./liveness/slow-tenants.js";
-import { withAtomic } from "./model/atomic/plan.js";
-import { withCareless } from "./model/careless/plan.js";
-import { withGroup } from "./model/groups/plan.js";
-import { withKafka } from "./model/kafka/plan.js";
-import { withPipelines } from "./model/pipelines.js";
-import { modelPlan } from "./model/plan.js";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import { withAdverseConditions, withBlackouts } from "./adverse-conditions.ts";
+import { withBucket, withMishap } from "./bucket/plan.ts";
+import { withDisasterRecoveries } from "./disaster-recovery/plan.ts";
+import { withSmallDisks } from "./disk-space/plan.ts";
+import { withLateAnswers } from "./late-answers.ts";
+import { withBurst } from "./liveness/burst.ts";
+import { withLastingFaults } from "./liveness/lasting-faults.ts";
+import { withSlowTenants } from "./liveness/slow-tenants.ts";
+import { withAtomic } from "./model/atomic/plan.ts";
+import { withCareless } from "./model/careless/plan.ts";
+import { withGroup } from "./model/groups/plan.ts";
+import { withKafka } from "./model/kafka/plan.ts";
+import { withPipelines } from "./model/pipelines.ts";
+import { modelPlan } from "./model/plan.ts";
 import {
   withControls,
   withCrashes,
@@ -21,16 +21,16 @@ import {
   withJobOptions,
   withLongJobs,
   withQueues,
-} from "./model/queues/plan.js";
-import { withStrictOrder } from "./model/queues/strict.js";
-import { withTenants } from "./model/queues/tenants.js";
-import { withRemoval } from "./model/removal/plan.js";
-import { withSchedules } from "./model/schedules/plan.js";
-import { withTransactions } from "./model/transactions.js";
-import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
-import type { FaultClass, Plan } from "./plan.js";
-import { withSlowness } from "./slowness.js";
-import { withUpgrade } from "./upgrade/plan.js";
+} from "./model/queues/plan.ts";
+import { withStrictOrder } from "./model/queues/strict.ts";
+import { withTenants } from "./model/queues/tenants.ts";
+import { withRemoval } from "./model/removal/plan.ts";
+import { withSchedules } from "./model/schedules/plan.ts";
+import { withTransactions } from "./model/transactions.ts";
+import { basePlan, departureClasses, spoilingClasses } from "./plan.ts";
+import type { FaultClass, Plan } from "./plan.ts";
+import { withSlowness } from "./slowness.ts";
+import { withUpgrade } from "./upgrade/plan.ts";
 
 interface Family {
   /** Added to each seed, so that the same seed has other faults in another family. */

@@ -5,21 +5,21 @@
  * Faults stay within what proglog promises to survive. A data directory is wiped or damaged only
  * while a quorum of the other nodes has every record (see `#victim`).
  */
-import { ProglogError } from "../../src/common/errors.js";
-import { StartError } from "../../src/agent/start-error.js";
-import type { Configuration, Member } from "../../src/raft/index.js";
-import { DiskError } from "../../src/storage/disk/disk.js";
-import { raftFileHeaderBytes } from "../../src/storage/raft-log/raft-file.js";
-import type { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { CrashMode, DiskCall, DiskVerdict } from "../../src/testing/simulated/disk.js";
-import { SimulatedDirectory } from "../../src/testing/simulated/file-system.js";
-import type { SimulatedProcess } from "../../src/testing/simulated/process.js";
-import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { FaultClass } from "./plan.js";
-import { durableImage, provenBytes, sealedSegments } from "./durable-image.js";
-import type { SealedSegment } from "./durable-image.js";
-import { SilentFaults } from "./silent-faults.js";
-import type { World } from "./world.js";
+import { ProglogError } from "../../src/common/errors.ts";
+import { StartError } from "../../src/agent/start-error.ts";
+import type { Configuration, Member } from "../../src/raft/index.ts";
+import { DiskError } from "../../src/storage/disk/disk.ts";
+import { raftFileHeaderBytes } from "../../src/storage/raft-log/raft-file.ts";
+import type { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { CrashMode, DiskCall, DiskVerdict } from "../../src/testing/simulated/disk.ts";
+import { SimulatedDirectory } from "../../src/testing/simulated/file-system.ts";
+import type { SimulatedProcess } from "../../src/testing/simulated/process.ts";
+import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.ts";
+import type { FaultClass } from "./plan.ts";
+import { durableImage, provenBytes, sealedSegments } from "./durable-image.ts";
+import type { SealedSegment } from "./durable-image.ts";
+import { SilentFaults } from "./silent-faults.ts";
+import type { World } from "./world.ts";
 
 type Fault = (node: SimulatedNode) => void;
 

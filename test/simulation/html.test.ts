@@ -7,13 +7,13 @@
  */
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../support/browser.js";
-import { skipWithout } from "../support/needs.js";
-import { pageDataOf } from "../../scripts/viewer/html-model.js";
-import { htmlOf, scriptJson } from "../../scripts/viewer/html.js";
-import type { RunReport } from "./run.js";
-import { runSeed } from "./run.js";
-import { Violation } from "./world.js";
+import { openBrowser, whyNoBrowser } from "../support/browser.ts";
+import { skipWithout } from "../support/needs.ts";
+import { pageDataOf } from "../../scripts/viewer/html-model.ts";
+import { htmlOf, scriptJson } from "../../scripts/viewer/html.ts";
+import type { RunReport } from "./run.ts";
+import { runSeed } from "./run.ts";
+import { Violation } from "./world.ts";
 
 const steps = 3000;
 const nasty = '</script><script>alert("x")</script><!-- <img src=x onerror=alert(1)> \u2028';

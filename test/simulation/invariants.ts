@@ -8,13 +8,13 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Message, NodeId } from "../../src/raft/index.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
-import { durableImage, faultOfCheckpoint } from "./durable-image.js";
-import { compresses } from "./plan.js";
-import { staleCandidateOf } from "./programs/stale-candidate.js";
-import type { World } from "./world.js";
+import type { Message, NodeId } from "../../src/raft/index.ts";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.ts";
+import { durableImage, faultOfCheckpoint } from "./durable-image.ts";
+import { compresses } from "./plan.ts";
+import { staleCandidateOf } from "./programs/stale-candidate.ts";
+import type { World } from "./world.ts";
 
 /** The last observed state of a node, within one life of its process. */
 interface Seen {

@@ -4,15 +4,15 @@
  *
  * The run counts each pair of event and role. A long run must have seen all of them.
  */
-import { Raft } from "../../src/raft/index.js";
-import type { Event } from "../../src/raft/index.js";
-import { ReplicaLoop } from "../../src/replica/loop.js";
-import { SnapshotReceiver } from "../../src/replica/snapshot/snapshot-receiver.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { SimulatedNode } from "../../src/testing/simulated/node.js";
-import { heldEvents, pairName, roles } from "./event-pairs.js";
-import type { Plan } from "./plan.js";
-import type { World } from "./world.js";
+import { Raft } from "../../src/raft/index.ts";
+import type { Event } from "../../src/raft/index.ts";
+import { ReplicaLoop } from "../../src/replica/loop.ts";
+import { SnapshotReceiver } from "../../src/replica/snapshot/snapshot-receiver.ts";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { SimulatedNode } from "../../src/testing/simulated/node.ts";
+import { heldEvents, pairName, roles } from "./event-pairs.ts";
+import type { Plan } from "./plan.ts";
+import type { World } from "./world.ts";
 
 /** For how many election timeouts events are collected, and how often a role is then provoked. */
 const collectingTimeouts = 2.5;

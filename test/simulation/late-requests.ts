@@ -2,8 +2,8 @@
  * Requests that are held up for seconds, as by a gateway that stands still. By then, their programs
  * have usually given up, or have repeated them, and have gone on.
  */
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { World } from "./world.js";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { World } from "./world.ts";
 
 const settingCalls = new Set([
   "putLog",

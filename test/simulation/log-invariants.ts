@@ -4,10 +4,10 @@
  */
 import { isDeepStrictEqual } from "node:util";
 
-import { tableKinds } from "../../src/state-machine/table.js";
-import type { Table, TableName } from "../../src/state-machine/table.js";
-import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { World } from "./world.js";
+import { tableKinds } from "../../src/state-machine/table.ts";
+import type { Table, TableName } from "../../src/state-machine/table.ts";
+import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.ts";
+import type { World } from "./world.ts";
 
 const tableNames = Object.keys(tableKinds) as readonly TableName[];
 

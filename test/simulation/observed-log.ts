@@ -1,6 +1,6 @@
 /** What clients were told about one log. The checks of a run compare it with what nodes hold. */
-import { HistoryRecorder } from "./history/history.js";
-import { Times } from "./times.js";
+import { HistoryRecorder } from "./history/history.ts";
+import { Times } from "./times.ts";
 
 export class ObservedLog {
   /** 0 is the default log. */

@@ -5,16 +5,16 @@
  * Each seed turns whole classes of faults on or off (swarm testing). A bug that needs one fault
  * often stays hidden if another fault keeps the cluster from getting that far.
  */
-import { nodeOptions } from "../../src/agent/options/options.js";
-import type { NodeLimits } from "../../src/agent/node-core.js";
-import type { NodeOptions } from "../../src/agent/options/options.js";
-import type { LinkFaults } from "../../src/testing/simulated/network.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { AdverseConditions } from "./adverse-conditions.js";
-import type { BucketPlan } from "./bucket/plan.js";
-import type { RecoveryMethod } from "./disaster-recovery/plan.js";
-import type { ModelPlan } from "./model/plan.js";
-import type { UpgradePlan } from "./upgrade/plan.js";
+import { nodeOptions } from "../../src/agent/options/options.ts";
+import type { NodeLimits } from "../../src/agent/node-core.ts";
+import type { NodeOptions } from "../../src/agent/options/options.ts";
+import type { LinkFaults } from "../../src/testing/simulated/network.ts";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { AdverseConditions } from "./adverse-conditions.ts";
+import type { BucketPlan } from "./bucket/plan.ts";
+import type { RecoveryMethod } from "./disaster-recovery/plan.ts";
+import type { ModelPlan } from "./model/plan.ts";
+import type { UpgradePlan } from "./upgrade/plan.ts";
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [

@@ -5,10 +5,10 @@
  * It only observes. It draws no random numbers, schedules nothing and adds nothing to the trace, so
  * recording doesn't change a run.
  */
-import type { Message, NodeId } from "../../src/raft/index.js";
-import type { SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { TraceEvent } from "./trace.js";
-import type { World } from "./world.js";
+import type { Message, NodeId } from "../../src/raft/index.ts";
+import type { SimulatedNode } from "../../src/testing/simulated/node.ts";
+import type { TraceEvent } from "./trace.ts";
+import type { World } from "./world.ts";
 
 /** The state of a node, as seen from outside. */
 export interface NodeState {

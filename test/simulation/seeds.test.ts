@@ -1,9 +1,9 @@
 /** Fixed seeds of each family. They take minutes, so `npm test` runs only families.test.ts. */
 import { expect, test } from "vitest";
 
-import { planOf, runOf } from "./families.js";
-import type { FamilyName, SeedRun } from "./families.js";
-import { runMany } from "./processes/many.js";
+import { planOf, runOf } from "./families.ts";
+import type { FamilyName, SeedRun } from "./families.ts";
+import { runMany } from "./processes/many.ts";
 
 function first(length: number, family: FamilyName): SeedRun[] {
   return Array.from({ length }, (_, at) => runOf(family, at + 1));

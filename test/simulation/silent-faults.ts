@@ -2,9 +2,9 @@
  * Faults in which a node or a connection seems to work: a single connection that falls silent, and
  * a deposed leader that programs still talk to.
  */
-import type { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { World } from "./world.js";
+import type { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { SimulatedNode } from "../../src/testing/simulated/node.ts";
+import type { World } from "./world.ts";
 
 export class SilentFaults {
   readonly #world: World;

@@ -9,14 +9,14 @@ import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 
-import { familyNames, runOf } from "./families.js";
-import type { FamilyName, SeedRun } from "./families.js";
-import { runSeed } from "./run.js";
-import { htmlOf } from "../../scripts/viewer/html.js";
-import { failureText, replayCommand } from "./processes/failure.js";
-import { runMany } from "./processes/many.js";
-import { commitHash, firstSeedOf, searchLength, searchRuns } from "./processes/search.js";
-import { Summary, resultOf } from "./processes/summary.js";
+import { familyNames, runOf } from "./families.ts";
+import type { FamilyName, SeedRun } from "./families.ts";
+import { runSeed } from "./run.ts";
+import { htmlOf } from "../../scripts/viewer/html.ts";
+import { failureText, replayCommand } from "./processes/failure.ts";
+import { runMany } from "./processes/many.ts";
+import { commitHash, firstSeedOf, searchLength, searchRuns } from "./processes/search.ts";
+import { Summary, resultOf } from "./processes/summary.ts";
 
 const help = `npm run sim -- [options]
   --seed N         run one seed

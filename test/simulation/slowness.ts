@@ -2,11 +2,11 @@
  * Disks that pause together, and links with limited bandwidth. In half of the seeds nothing else
  * goes wrong. The cluster must then keep its leader, and send each entry once (rule R-R10).
  */
-import type { Message } from "../../src/raft/index.js";
-import type { SeededRandom } from "../../src/testing/seeded-random.js";
-import { goodLink } from "../../src/testing/simulated/network.js";
-import type { Plan } from "./plan.js";
-import type { World } from "./world.js";
+import type { Message } from "../../src/raft/index.ts";
+import type { SeededRandom } from "../../src/testing/seeded-random.ts";
+import { goodLink } from "../../src/testing/simulated/network.ts";
+import type { Plan } from "./plan.ts";
+import type { World } from "./world.ts";
 
 export function withSlowness(given: Plan, random: SeededRandom): Plan {
   // Trims should often meet appends that wait.

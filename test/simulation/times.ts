@@ -5,7 +5,7 @@
  * check a read: the one where it started, and the one before. These records may become known only
  * after the read.
  */
-import type { SeededRandom } from "../../src/testing/seeded-random.js";
+import type { SeededRandom } from "../../src/testing/seeded-random.ts";
 
 /** Where a read by time started. */
 export interface TimeRead {

@@ -1,7 +1,7 @@
 /** The trace hash, which tells whether two runs were the same. */
 import { expect, test } from "vitest";
 
-import { Trace } from "./trace.js";
+import { Trace } from "./trace.ts";
 
 function hashOf(text: string): string {
   const trace = new Trace(0);

@@ -5,10 +5,10 @@
  * Neither may harm the cluster. But a process that starts during a jump has never seen the right
  * time, so it counts as one whose clock stays wrong.
  */
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { SimulatedProcess } from "../../src/testing/simulated/process.js";
-import type { World } from "./world.js";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import type { SimulatedNode } from "../../src/testing/simulated/node.ts";
+import type { SimulatedProcess } from "../../src/testing/simulated/process.ts";
+import type { World } from "./world.ts";
 
 const hourMs = 3_600_000;
 /**

@@ -4,25 +4,25 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { NodeOptions } from "../../src/agent/options/options.js";
-import type { ProglogError } from "../../src/common/errors.js";
-import type { Logger } from "../../src/observability/logger.js";
-import { encodeCheckpoint } from "../../src/storage/checkpoint/checkpoint-text.js";
-import type { Checkpoint } from "../../src/storage/checkpoint/checkpoint.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { SimulatedDisk } from "../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { AfterMicrotasks, EventOwner, SimulatedEvent } from "../../src/testing/simulation.js";
-import { Simulation } from "../../src/testing/simulation.js";
-import type { BucketRun } from "./bucket/bucket-run.js";
-import { LateRequests } from "./late-requests.js";
-import { ObservedLog } from "./observed-log.js";
-import type { Plan } from "./plan.js";
-import { compresses } from "./plan.js";
-import type { Trace } from "./trace.js";
-import type { Upgrade } from "./upgrade/upgrade.js";
-import { WallClocks } from "./wall-clocks.js";
+import type { NodeOptions } from "../../src/agent/options/options.ts";
+import type { ProglogError } from "../../src/common/errors.ts";
+import type { Logger } from "../../src/observability/logger.ts";
+import { encodeCheckpoint } from "../../src/storage/checkpoint/checkpoint-text.ts";
+import type { Checkpoint } from "../../src/storage/checkpoint/checkpoint.ts";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import { SimulatedDisk } from "../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../src/testing/simulated/node.ts";
+import type { AfterMicrotasks, EventOwner, SimulatedEvent } from "../../src/testing/simulation.ts";
+import { Simulation } from "../../src/testing/simulation.ts";
+import type { BucketRun } from "./bucket/bucket-run.ts";
+import { LateRequests } from "./late-requests.ts";
+import { ObservedLog } from "./observed-log.ts";
+import type { Plan } from "./plan.ts";
+import { compresses } from "./plan.ts";
+import type { Trace } from "./trace.ts";
+import type { Upgrade } from "./upgrade/upgrade.ts";
+import { WallClocks } from "./wall-clocks.ts";
 
 const divergenceEvents = new Set([
   "scrub-mismatch",

@@ -1,9 +1,9 @@
 /** Plants entries that are intact but can't be applied in the Raft log of a stopped node. */
-import { encodeRecords } from "../../src/common/record.js";
-import { encodeCommand, encodeParts } from "../../src/state-machine/command.js";
-import type { Disk } from "../../src/storage/disk/disk.js";
-import { frameKinds, stampSlot } from "../../src/storage/frame.js";
-import { append, openLog } from "../unit/storage/raft-log/raft-log-fixture.js";
+import { encodeRecords } from "../../src/common/record.ts";
+import { encodeCommand, encodeParts } from "../../src/state-machine/command.ts";
+import type { Disk } from "../../src/storage/disk/disk.ts";
+import { frameKinds, stampSlot } from "../../src/storage/frame.ts";
+import { append, openLog } from "../unit/storage/raft-log/raft-log-fixture.ts";
 
 /** An entry that creates the log `half`, and then fails. */
 export function badFrame(): Buffer {

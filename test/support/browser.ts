@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import type { LaunchOptions, Page } from "playwright-core";
 
-import { deadlineMs } from "./cluster/poll.js";
+import { deadlineMs } from "./cluster/poll.ts";
 
 /** The path of Chromium, or undefined if it isn't installed. */
 export const chromium = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]

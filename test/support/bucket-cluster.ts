@@ -3,18 +3,18 @@
  */
 import { onTestFinished } from "vitest";
 
-import type { NodeLimits } from "../../src/agent/node-core.js";
-import type { NodeOptions } from "../../src/agent/options/options.js";
-import { assert } from "../../src/common/assert.js";
-import type { Logger } from "../../src/observability/logger.js";
-import type { BucketLimits } from "../../src/service/bucket/limits.js";
-import { insidesOf } from "../../src/testing/insides.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../src/testing/bucket/simulated-bucket.js";
-import type { SimulatedBucket } from "../../src/testing/bucket/simulated-bucket.js";
-import type { AdjustParts, SimulatedNode } from "../../src/testing/simulated/node.js";
-import { TestCluster } from "../../src/testing/test-cluster.js";
-import type { VirtualTime } from "../../src/testing/virtual-time.js";
+import type { NodeLimits } from "../../src/agent/node-core.ts";
+import type { NodeOptions } from "../../src/agent/options/options.ts";
+import { assert } from "../../src/common/assert.ts";
+import type { Logger } from "../../src/observability/logger.ts";
+import type { BucketLimits } from "../../src/service/bucket/limits.ts";
+import { insidesOf } from "../../src/testing/insides.ts";
+import { SeededRandom } from "../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../src/testing/bucket/simulated-bucket.ts";
+import type { SimulatedBucket } from "../../src/testing/bucket/simulated-bucket.ts";
+import type { AdjustParts, SimulatedNode } from "../../src/testing/simulated/node.ts";
+import { TestCluster } from "../../src/testing/test-cluster.ts";
+import type { VirtualTime } from "../../src/testing/virtual-time.ts";
 
 export interface BucketClusterOptions {
   readonly nodes?: number;

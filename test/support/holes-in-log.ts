@@ -1,13 +1,13 @@
 /** Lets a log in memory have holes, and read them as src/service/api.ts describes. */
-import { present } from "../../src/common/assert.js";
-import { ProglogError } from "../../src/common/errors.js";
-import { holeOf, stubAt } from "../../src/common/holes.js";
-import { cutOut, decodeFrom, isHole } from "../../src/common/record.js";
-import type { RecordBatch } from "../../src/common/record.js";
-import { finish } from "../../src/common/work-budget.js";
-import type { ListRequest, StreamRequest } from "../../src/service/api.js";
-import { PageFill } from "../../src/service/records/page-fill.js";
-import type { MemoryLog } from "./memory-log.js";
+import { present } from "../../src/common/assert.ts";
+import { ProglogError } from "../../src/common/errors.ts";
+import { holeOf, stubAt } from "../../src/common/holes.ts";
+import { cutOut, decodeFrom, isHole } from "../../src/common/record.ts";
+import type { RecordBatch } from "../../src/common/record.ts";
+import { finish } from "../../src/common/work-budget.ts";
+import type { ListRequest, StreamRequest } from "../../src/service/api.ts";
+import { PageFill } from "../../src/service/records/page-fill.ts";
+import type { MemoryLog } from "./memory-log.ts";
 
 export class HolesInLog {
   /** A reader with another `purgeCount` fails when it meets a hole. */

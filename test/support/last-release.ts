@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs"
 import { join } from "node:path";
 import { promisify } from "node:util";
 
-import { isOffline, userCache } from "./on-demand.js";
+import { isOffline, userCache } from "./on-demand.ts";
 
 /** The commit of 0.12.0. */
 const commit = "75666ae2";

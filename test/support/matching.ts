@@ -2,12 +2,12 @@
  * Picks records out of a stream of batches, for fakes of the log. A node also uses
  * its index.
  */
-import type { RecordMatch } from "../../src/common/api/keys/keys.js";
-import { spansIn } from "../../src/common/api/keys/record-match.js";
-import type { Clock } from "../../src/common/clock.js";
-import type { RecordBatch } from "../../src/common/record.js";
-import { finish } from "../../src/common/work-budget.js";
-import { matchesIn, progressTo } from "../../src/service/keys/match-reader.js";
+import type { RecordMatch } from "../../src/common/api/keys/keys.ts";
+import { spansIn } from "../../src/common/api/keys/record-match.ts";
+import type { Clock } from "../../src/common/clock.ts";
+import type { RecordBatch } from "../../src/common/record.ts";
+import { finish } from "../../src/common/work-budget.ts";
+import { matchesIn, progressTo } from "../../src/service/keys/match-reader.ts";
 
 /** How often to report progress if nothing matches. */
 const reportMs = 1000;

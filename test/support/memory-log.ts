@@ -2,12 +2,12 @@
  * A node's log in memory, for tests of the servers. It behaves as src/service/api.ts describes.
  * Tests can delay commits and pages, set the next error, or name another leader.
  */
-import type { KeyCondition } from "../../src/common/api/keys/keys.js";
-import type { Clock } from "../../src/common/clock.js";
-import { needsIndex } from "../../src/common/api/keys/keys.js";
-import { matcherOf } from "../../src/common/api/keys/record-match.js";
-import { ProglogError } from "../../src/common/errors.js";
-import type { ErrorCode, LeaderHint } from "../../src/common/errors.js";
+import type { KeyCondition } from "../../src/common/api/keys/keys.ts";
+import type { Clock } from "../../src/common/clock.ts";
+import { needsIndex } from "../../src/common/api/keys/keys.ts";
+import { matcherOf } from "../../src/common/api/keys/record-match.ts";
+import { ProglogError } from "../../src/common/errors.ts";
+import type { ErrorCode, LeaderHint } from "../../src/common/errors.ts";
 import {
   countRecords,
   decodeBatch,
@@ -15,9 +15,9 @@ import {
   encodeRecords,
   rawKeyOf,
   recordPosition,
-} from "../../src/common/record.js";
-import type { LogRecord, RecordBatch, RecordContent } from "../../src/common/record.js";
-import { systemClock } from "../../src/common/system.js";
+} from "../../src/common/record.ts";
+import type { LogRecord, RecordBatch, RecordContent } from "../../src/common/record.ts";
+import { systemClock } from "../../src/common/system.ts";
 import type {
   AppendAnswer,
   AppendOutcome,
@@ -31,11 +31,11 @@ import type {
   RangeStart,
   ReadOptions,
   StreamRequest,
-} from "../../src/service/api.js";
-import type { PeerCalls } from "../../src/service/peer-calls.js";
-import { Producers } from "../../src/state-machine/producers.js";
-import type { ProducerSequence } from "../../src/state-machine/producers.js";
-import { onlyMatching } from "./matching.js";
+} from "../../src/service/api.ts";
+import type { PeerCalls } from "../../src/service/peer-calls.ts";
+import { Producers } from "../../src/state-machine/producers.ts";
+import type { ProducerSequence } from "../../src/state-machine/producers.ts";
+import { onlyMatching } from "./matching.ts";
 
 const recordBytesMax = 8 * 1024 * 1024;
 

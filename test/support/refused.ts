@@ -1,7 +1,7 @@
 /** Matches a refusal by what a program can see of it, so that its sentence is free to change. */
 import { expect } from "vitest";
 
-import type { ErrorCode } from "../../src/common/errors.js";
+import type { ErrorCode } from "../../src/common/errors.ts";
 
 /**
  * Matches a ProglogError with this code, after which nothing was applied.

@@ -20,9 +20,9 @@ import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 
-import { freePort, freePorts } from "./cluster/ports.js";
-import { until } from "./cluster/poll.js";
-import { TcpProxy } from "./cluster/tcp-proxy.js";
+import { freePort, freePorts } from "./cluster/ports.ts";
+import { until } from "./cluster/poll.ts";
+import { TcpProxy } from "./cluster/tcp-proxy.ts";
 
 /**
  * The variables for whatever loads the S3 library. With them, it looks for credentials and

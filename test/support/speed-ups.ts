@@ -4,7 +4,7 @@
  */
 import { expect } from "vitest";
 
-import { keepNextTickOptimized } from "../../src/cli/proglog-node/gc-tuning.js";
+import { keepNextTickOptimized } from "../../src/cli/proglog-node/gc-tuning.ts";
 
 const globals = globalThis as unknown as { hasSpeedUps?: boolean };
 

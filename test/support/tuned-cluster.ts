@@ -1,12 +1,12 @@
 /** A simulated cluster whose nodes have any options, also different ones. */
 import { onTestFinished } from "vitest";
 
-import type { NodeOptions } from "../../src/agent/options/options.js";
-import { present } from "../../src/common/assert.js";
-import { TestCluster } from "../../src/testing/index.js";
-import { insidesOf } from "../../src/testing/insides.js";
-import type { SimulatedDisk } from "../../src/testing/simulated/disk.js";
-import type { SimulatedNode } from "../../src/testing/simulated/node.js";
+import type { NodeOptions } from "../../src/agent/options/options.ts";
+import { present } from "../../src/common/assert.ts";
+import { TestCluster } from "../../src/testing/index.ts";
+import { insidesOf } from "../../src/testing/insides.ts";
+import type { SimulatedDisk } from "../../src/testing/simulated/disk.ts";
+import type { SimulatedNode } from "../../src/testing/simulated/node.ts";
 
 const started = new Map<string, SimulatedNode>();
 

@@ -7,14 +7,14 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { credentials } from "@grpc/grpc-js";
 
-import { Client } from "../../../src/client/client.js";
-import { LogClient } from "../../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../../src/wire/managed-channel.js";
-import type { NodeProcess } from "../../../test/support/cluster/harness.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { oneRecord, inParallel, patienceMs, produceMessages, times } from "../loads/bulk.js";
-import type { Batch } from "../loads/bulk.js";
-import { processorClock } from "../paired/processor-clock.js";
+import { Client } from "../../../src/client/client.ts";
+import { LogClient } from "../../../src/gen/log/v1/log.ts";
+import { channelOptions } from "../../../src/wire/managed-channel.ts";
+import type { NodeProcess } from "../../../test/support/cluster/harness.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { oneRecord, inParallel, patienceMs, produceMessages, times } from "../loads/bulk.ts";
+import type { Batch } from "../loads/bulk.ts";
+import { processorClock } from "../paired/processor-clock.ts";
 
 /** Tables that refuse further rows keep some free for the measured calls. */
 const fullCounts = {

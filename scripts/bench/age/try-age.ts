@@ -2,16 +2,16 @@
  * `npm run bench -- --set age`: compares a cluster whose tables are full with a fresh one, and has
  * a client make two million calls. Each cluster has one node, because every node has all tables.
  */
-import { fillLogs, measureRow } from "../clients/measure-row.js";
-import { namesIn, rowsOf, smallCalls } from "../clients/rows.js";
-import { proglog, withSides } from "../clients/sides.js";
-import type { Settings } from "../clients/sides.js";
-import type { BenchOptions } from "../options.js";
-import { resultOf, resultTables } from "../paired/figures.js";
-import type { Pair } from "../paired/slices.js";
-import { tell } from "../queues/queue-process.js";
-import { fillTables } from "./full-tables.js";
-import { costVerdict, heapVerdict, isUndecided } from "./verdicts.js";
+import { fillLogs, measureRow } from "../clients/measure-row.ts";
+import { namesIn, rowsOf, smallCalls } from "../clients/rows.ts";
+import { proglog, withSides } from "../clients/sides.ts";
+import type { Settings } from "../clients/sides.ts";
+import type { BenchOptions } from "../options.ts";
+import { resultOf, resultTables } from "../paired/figures.ts";
+import type { Pair } from "../paired/slices.ts";
+import { tell } from "../queues/queue-process.ts";
+import { fillTables } from "./full-tables.ts";
+import { costVerdict, heapVerdict, isUndecided } from "./verdicts.ts";
 
 type Say = (line: string) => void;
 

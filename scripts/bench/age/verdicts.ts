@@ -1,7 +1,7 @@
 /** The bounds that `--set age` enforces. */
-import { ratioText } from "../paired/figures.js";
-import type { Result } from "../paired/figures.js";
-import type { Verdict } from "../queues/queue-process.js";
+import { ratioText } from "../paired/figures.ts";
+import type { Result } from "../paired/figures.ts";
+import type { Verdict } from "../queues/queue-process.ts";
 
 const ratioMax = 1.5;
 const mebibyte = 2 ** 20;

@@ -2,14 +2,14 @@
  * `npm run bench -- --against` and `--clients`: benchmarks this build alone, or alternating with
  * another build or another system. Each round starts new processes, and measures all rows on them.
  */
-import type { BenchOptions } from "../options.js";
-import { resultOf, resultTables } from "../paired/figures.js";
-import type { Pair } from "../paired/slices.js";
-import { builtCheckout } from "./builds.js";
-import { fillLogs, measureRow } from "./measure-row.js";
-import { cloudNames, httpNames, namesIn, rateNames, rowNames, rowsOf, smallCalls } from "./rows.js";
-import { bullmq, etcd, proglog, withSides } from "./sides.js";
-import type { System } from "./sides.js";
+import type { BenchOptions } from "../options.ts";
+import { resultOf, resultTables } from "../paired/figures.ts";
+import type { Pair } from "../paired/slices.ts";
+import { builtCheckout } from "./builds.ts";
+import { fillLogs, measureRow } from "./measure-row.ts";
+import { cloudNames, httpNames, namesIn, rateNames, rowNames, rowsOf, smallCalls } from "./rows.ts";
+import { bullmq, etcd, proglog, withSides } from "./sides.ts";
+import type { System } from "./sides.ts";
 
 const usualShapes = [
   { clients: 200, depth: 1 },

@@ -1,12 +1,12 @@
 /** Runs one benchmark case on running systems: starts its clients, warms up, and measures. */
-import type { BenchOptions } from "../options.js";
-import { ratioText, resultOf, valuesText } from "../paired/figures.js";
-import { processorClock } from "../paired/processor-clock.js";
-import { planSlices, sliceMs, slowed, takeSlices, warmUp } from "../paired/slices.js";
-import type { Pair, Runner, Timed } from "../paired/slices.js";
-import { withProfiles } from "./profiles.js";
-import type { Row } from "./rows.js";
-import type { Side } from "./sides.js";
+import type { BenchOptions } from "../options.ts";
+import { ratioText, resultOf, valuesText } from "../paired/figures.ts";
+import { processorClock } from "../paired/processor-clock.ts";
+import { planSlices, sliceMs, slowed, takeSlices, warmUp } from "../paired/slices.ts";
+import type { Pair, Runner, Timed } from "../paired/slices.ts";
+import { withProfiles } from "./profiles.ts";
+import type { Row } from "./rows.ts";
+import type { Side } from "./sides.ts";
 
 /** Creates the logs of the rows, with their records. */
 export async function fillLogs(side: Side, rows: readonly Pick<Row, "call">[]): Promise<void> {

@@ -2,8 +2,8 @@
 import { mkdirSync, renameSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-import { until } from "../../../test/support/cluster/poll.js";
-import { patience } from "../queues/queue-process.js";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { patience } from "../queues/queue-process.ts";
 
 /** Adds the variables that make a process load the probe, if there is a directory. */
 export function withProbe(

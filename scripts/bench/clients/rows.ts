@@ -1,5 +1,5 @@
 /** The cases of the paired benchmark, called rows. The files `*-calls.mjs` make their calls. */
-import { floorMsOf, floors, roundTripsMs } from "../cloud/floors.js";
+import { floorMsOf, floors, roundTripsMs } from "../cloud/floors.ts";
 
 export interface Shape {
   readonly clients: number;

@@ -2,22 +2,22 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { GatewayProcess } from "../../../test/support/cluster/gateway-process.js";
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import type { NodeProcess } from "../../../test/support/cluster/harness.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { roundTripsMs } from "../cloud/floors.js";
-import { slowDiskVariables, withLinks } from "../cloud/systems.js";
-import type { Place } from "../cloud/systems.js";
-import { EtcdCluster } from "../etcd/cluster.js";
-import { Program } from "../loads/client-process.js";
-import { usePeerPackages } from "../peers/packages.js";
-import type { ClusterPids } from "../points/measure.js";
-import { nodeFlags, pidsOf } from "../points/stage.js";
-import { withRedis } from "../queues/bullmq.js";
-import { patience } from "../queues/queue-process.js";
-import { withProbe } from "./profiles.js";
-import type { Setup } from "./rows.js";
+import { GatewayProcess } from "../../../test/support/cluster/gateway-process.ts";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import type { NodeProcess } from "../../../test/support/cluster/harness.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { roundTripsMs } from "../cloud/floors.ts";
+import { slowDiskVariables, withLinks } from "../cloud/systems.ts";
+import type { Place } from "../cloud/systems.ts";
+import { EtcdCluster } from "../etcd/cluster.ts";
+import { Program } from "../loads/client-process.ts";
+import { usePeerPackages } from "../peers/packages.ts";
+import type { ClusterPids } from "../points/measure.ts";
+import { nodeFlags, pidsOf } from "../points/stage.ts";
+import { withRedis } from "../queues/bullmq.ts";
+import { patience } from "../queues/queue-process.ts";
+import { withProbe } from "./profiles.ts";
+import type { Setup } from "./rows.ts";
 
 export interface Settings {
   readonly setup: Setup;

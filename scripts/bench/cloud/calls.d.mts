@@ -1,5 +1,5 @@
 /** The types of calls.mjs, which paired runs load without a compiler. */
-import type { Client } from "../../../src/index.js";
+import type { Client } from "../../../src/index.ts";
 
 /** The first client makes the calls, and the second runs the consumer or the worker. */
 type Start = (

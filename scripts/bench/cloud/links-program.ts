@@ -1,5 +1,5 @@
 /** Runs the proxies that add network latency in their own process, so a busy client adds none. */
-import { longLink } from "../../../test/support/cluster/long-link.js";
+import { longLink } from "../../../test/support/cluster/long-link.ts";
 
 const shape = { roundTripMs: Number(process.argv[2]) };
 

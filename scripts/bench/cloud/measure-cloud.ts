@@ -1,16 +1,16 @@
 /** `npm run bench -- --cloud`: real nodes with the disks of a cloud, across zones and regions. */
 import { spawnSync } from "node:child_process";
 
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { warmUp } from "../points/rounds.js";
-import { floorMsOf, roundTripsMs, syncMs } from "./floors.js";
-import { arrivals, inFlight } from "./paces.js";
-import type { Result } from "./paces.js";
-import { cloudPoints, small } from "./points.js";
-import type { CloudPoint } from "./points.js";
-import { withEtcd, withLinks, withProglog } from "./systems.js";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { warmUp } from "../points/rounds.ts";
+import { floorMsOf, roundTripsMs, syncMs } from "./floors.ts";
+import { arrivals, inFlight } from "./paces.ts";
+import type { Result } from "./paces.ts";
+import { cloudPoints, small } from "./points.ts";
+import type { CloudPoint } from "./points.ts";
+import { withEtcd, withLinks, withProglog } from "./systems.ts";
 
 interface Row extends Result {
   readonly name: string;

@@ -1,8 +1,8 @@
 /** Two ways to call a system: at a fixed rate of arrivals, and as fast as it answers. */
 import { setTimeout as pause } from "node:timers/promises";
 
-import { Samples } from "../loads/samples.js";
-import type { Measured, Timing } from "../points/measure.js";
+import { Samples } from "../loads/samples.ts";
+import type { Measured, Timing } from "../points/measure.ts";
 
 export type Result = Pick<Measured, "recordsPerSecond" | "p50Ms" | "p99Ms">;
 type Call = (nth: number) => Promise<unknown>;

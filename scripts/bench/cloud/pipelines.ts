@@ -1,8 +1,8 @@
 /** The pipelines of `--cloud`. Each works through a backlog, and counts its records. */
-import type { Client, ClientLog, CursorRecord } from "../../../src/index.js";
-import type { Timing } from "../points/measure.js";
-import { Stopwatch } from "./paces.js";
-import type { Result } from "./paces.js";
+import type { Client, ClientLog, CursorRecord } from "../../../src/index.ts";
+import type { Timing } from "../points/measure.ts";
+import { Stopwatch } from "./paces.ts";
+import type { Result } from "./paces.ts";
 
 type Pipeline = (client: Client, timing: Timing) => Promise<Result>;
 interface Targets {

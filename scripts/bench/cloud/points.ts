@@ -1,16 +1,16 @@
 /** The calls that `--cloud` measures, and the minimum latency of each. */
 import { randomBytes } from "node:crypto";
 
-import type { Client } from "../../../src/index.js";
-import { measureEtcd } from "../etcd/point.js";
-import type { Timing } from "../points/measure.js";
+import type { Client } from "../../../src/index.ts";
+import { measureEtcd } from "../etcd/point.ts";
+import type { Timing } from "../points/measure.ts";
 import { increment, startConsumer, startWorker } from "./calls.mjs";
-import { floors } from "./floors.js";
-import type { Floor } from "./floors.js";
-import { arrivals, inFlight } from "./paces.js";
-import type { Result } from "./paces.js";
-import { pipelines } from "./pipelines.js";
-import type { Etcd } from "./systems.js";
+import { floors } from "./floors.ts";
+import type { Floor } from "./floors.ts";
+import { arrivals, inFlight } from "./paces.ts";
+import type { Result } from "./paces.ts";
+import { pipelines } from "./pipelines.ts";
+import type { Etcd } from "./systems.ts";
 
 export interface CloudPoint {
   readonly name: string;

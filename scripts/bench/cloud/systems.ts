@@ -7,11 +7,11 @@ import { promisify } from "node:util";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { Client as GrpcClient, credentials } from "@grpc/grpc-js";
 
-import { Client } from "../../../src/index.js";
-import { channelOptions } from "../../../src/wire/managed-channel.js";
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { EtcdCluster } from "../etcd/cluster.js";
-import { syncMs } from "./floors.js";
+import { Client } from "../../../src/index.ts";
+import { channelOptions } from "../../../src/wire/managed-channel.ts";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { EtcdCluster } from "../etcd/cluster.ts";
+import { syncMs } from "./floors.ts";
 
 const slowDisk = new URL("../../../test/e2e/random-user/slow-disk.mjs", import.meta.url);
 export const slowDiskVariables = {

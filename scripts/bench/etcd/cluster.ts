@@ -7,9 +7,9 @@ import type { ChildProcess } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { until } from "../../../test/support/cluster/poll.js";
-import { freePort } from "../../../test/support/cluster/ports.js";
-import type { ClusterPids } from "../points/measure.js";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { freePort } from "../../../test/support/cluster/ports.ts";
+import type { ClusterPids } from "../points/measure.ts";
 
 const names = ["e1", "e2", "e3"];
 

@@ -7,10 +7,10 @@
 import { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
 
-import type { Load, Meter } from "../loads/load.js";
-import { encodeFrame, frameFlags, FrameReader, frameTypes, preface } from "./http2-frames.js";
-import type { Frame } from "./http2-frames.js";
-import { EtcdPut } from "./put.js";
+import type { Load, Meter } from "../loads/load.ts";
+import { encodeFrame, frameFlags, FrameReader, frameTypes, preface } from "./http2-frames.ts";
+import type { Frame } from "./http2-frames.ts";
+import { EtcdPut } from "./put.ts";
 
 export interface EtcdLoadOptions {
   /** The leader's address for clients. */

@@ -1,9 +1,9 @@
 /** Measures how fast etcd takes a number of puts in flight. */
-import { measureLoad } from "../points/measure.js";
-import type { Measured, Timing } from "../points/measure.js";
-import { bySpeed } from "../points/rounds.js";
-import type { EtcdCluster } from "./cluster.js";
-import { EtcdLoad } from "./load.js";
+import { measureLoad } from "../points/measure.ts";
+import type { Measured, Timing } from "../points/measure.ts";
+import { bySpeed } from "../points/rounds.ts";
+import type { EtcdCluster } from "./cluster.ts";
+import { EtcdLoad } from "./load.ts";
 
 export interface EtcdMeasured extends Measured {
   readonly connections: number;

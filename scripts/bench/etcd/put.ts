@@ -2,7 +2,7 @@
  * The bytes of etcd's gRPC call `KV/Put`, as two HTTP/2 frames. All puts have the same length, so a
  * put is a copy of the first with another stream and another key.
  */
-import { encodeFrame, frameFlags, frameHeadBytes, frameTypes, streamAt } from "./http2-frames.js";
+import { encodeFrame, frameFlags, frameHeadBytes, frameTypes, streamAt } from "./http2-frames.ts";
 
 const keyBytes = 8;
 

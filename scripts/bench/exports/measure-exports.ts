@@ -4,13 +4,13 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 
-import { present } from "../../../src/common/assert.js";
-import { median } from "../../../test/support/cluster/poll.js";
-import { times } from "../loads/bulk.js";
-import { markdownTable } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { processorClock } from "../paired/processor-clock.js";
-import { startNodes, untilIdle } from "../sizes/growth/nodes.js";
+import { present } from "../../../src/common/assert.ts";
+import { median } from "../../../test/support/cluster/poll.ts";
+import { times } from "../loads/bulk.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { processorClock } from "../paired/processor-clock.ts";
+import { startNodes, untilIdle } from "../sizes/growth/nodes.ts";
 
 interface Server {
   readonly url: string;

@@ -4,13 +4,13 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { Client } from "../../../src/index.js";
-import { brokersOf, startKafkaCluster } from "../../../test/e2e/kafka/kafka-cluster.js";
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { kafkaSide, partitionCount, sharedSide } from "./members.js";
-import type { GroupSide, Handler } from "./members.js";
+import { Client } from "../../../src/index.ts";
+import { brokersOf, startKafkaCluster } from "../../../test/e2e/kafka/kafka-cluster.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { kafkaSide, partitionCount, sharedSide } from "./members.ts";
+import type { GroupSide, Handler } from "./members.ts";
 
 const valueBytes = 100;
 const backlogCount = 1_500_000;

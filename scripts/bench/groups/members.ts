@@ -1,7 +1,7 @@
 /** The members of a consumer group, with proglog's client or with kafkajs. */
 import { Kafka, logLevel } from "kafkajs";
 
-import { Client } from "../../../src/index.js";
+import { Client } from "../../../src/index.ts";
 
 /** Gets the values of a batch. The member commits the batch when it resolves. */
 export type Handler = (values: readonly Buffer[]) => Promise<void>;

@@ -1,8 +1,8 @@
 /** Makes calls and appends in bulk, to fill a node before a measurement. */
-import { countRecords, encodeRecords } from "../../../src/common/record.js";
-import type { LogClient } from "../../../src/gen/log/v1/log.js";
-import { produceBatchMethod, separate } from "../../../src/wire/log-codec.js";
-import type { BatchRequest } from "../../../src/wire/log-codec.js";
+import { countRecords, encodeRecords } from "../../../src/common/record.ts";
+import type { LogClient } from "../../../src/gen/log/v1/log.ts";
+import { produceBatchMethod, separate } from "../../../src/wire/log-codec.ts";
+import type { BatchRequest } from "../../../src/wire/log-codec.ts";
 
 export type Batch = Omit<BatchRequest, "id" | "count" | "timeoutMs">;
 

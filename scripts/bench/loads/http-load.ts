@@ -8,7 +8,7 @@ import { connect } from "node:net";
 import type { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
 
-import type { Load, Meter } from "./load.js";
+import type { Load, Meter } from "./load.ts";
 
 export interface HttpLoadOptions {
   readonly httpAddr: string;

@@ -6,7 +6,7 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { Samples } from "./samples.js";
+import { Samples } from "./samples.ts";
 
 export interface Load {
   /** Starts sending, and reports each acknowledgement to the meter. */

@@ -10,11 +10,11 @@ import { performance } from "node:perf_hooks";
 import { Client } from "@grpc/grpc-js";
 import type { ClientDuplexStream } from "@grpc/grpc-js";
 
-import { recordHeaderBytes, writeRecord } from "../../../src/common/record.js";
-import { LogService, ProduceBatchResponse } from "../../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../../src/wire/managed-channel.js";
-import { rpcSecrets } from "../../../test/support/cluster/secrets.js";
-import type { Load, Meter } from "./load.js";
+import { recordHeaderBytes, writeRecord } from "../../../src/common/record.ts";
+import { LogService, ProduceBatchResponse } from "../../../src/gen/log/v1/log.ts";
+import { channelOptions } from "../../../src/wire/managed-channel.ts";
+import { rpcSecrets } from "../../../test/support/cluster/secrets.ts";
+import type { Load, Meter } from "./load.ts";
 
 /**
  * Number of batches that the records in flight are divided into. `batchBytesMax` can raise it.

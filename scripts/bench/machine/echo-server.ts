@@ -6,8 +6,8 @@
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
-import { systemClock } from "../../../src/common/system.js";
-import { enlargeServerWindow, serverChannelOptions } from "../../../src/rpc/server/http2-window.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { enlargeServerWindow, serverChannelOptions } from "../../../src/rpc/server/http2-window.ts";
 
 export const echoPath = "/bench.Echo/Echo";
 

@@ -9,9 +9,9 @@ import { performance } from "node:perf_hooks";
 
 import { Client, credentials } from "@grpc/grpc-js";
 
-import { channelOptions } from "../../../src/wire/managed-channel.js";
-import { Samples } from "../loads/samples.js";
-import { echoPath } from "./echo-server.js";
+import { channelOptions } from "../../../src/wire/managed-channel.ts";
+import { Samples } from "../loads/samples.ts";
+import { echoPath } from "./echo-server.ts";
 
 const blockBytes = 4096;
 const fileBytes = 1024 * 1024;

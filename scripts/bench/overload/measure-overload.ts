@@ -11,15 +11,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { Client as GrpcClient, credentials } from "@grpc/grpc-js";
 
-import { Client } from "../../../src/index.js";
-import { channelOptions } from "../../../src/wire/managed-channel.js";
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { EtcdCluster } from "../etcd/cluster.js";
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { OpenLoop } from "./open-loop.js";
-import type { Call, Result } from "./open-loop.js";
+import { Client } from "../../../src/index.ts";
+import { channelOptions } from "../../../src/wire/managed-channel.ts";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { EtcdCluster } from "../etcd/cluster.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { OpenLoop } from "./open-loop.ts";
+import type { Call, Result } from "./open-loop.ts";
 
 const timeoutMs = 1000;
 const callerCount = 64;

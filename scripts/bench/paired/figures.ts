@@ -1,10 +1,10 @@
 /** Turns the measurements of a benchmark case (slices.ts) into figures, ratios and tables. */
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import { roles } from "./slices.js";
-import type { Pair, Role, Slice } from "./slices.js";
-import { estimate, sum } from "./statistics.js";
-import type { Estimate } from "./statistics.js";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import { roles } from "./slices.ts";
+import type { Pair, Role, Slice } from "./slices.ts";
+import { estimate, sum } from "./statistics.ts";
+import type { Estimate } from "./statistics.ts";
 
 type Formula = (slices: readonly Slice[]) => number;
 

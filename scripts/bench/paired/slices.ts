@@ -8,7 +8,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 
-import { sum } from "./statistics.js";
+import { sum } from "./statistics.ts";
 
 export const roles = ["client", "gateway", "leader", "followers"] as const;
 export type Role = (typeof roles)[number];

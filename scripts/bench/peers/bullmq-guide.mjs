@@ -2,18 +2,18 @@
  * Runs the rows of "Coming from BullMQ" on BullMQ and on proglog, and fails if one doesn't hold. It
  * starts its own Redis and node, so it needs redis-server and a build:
  *
- *     npx tsx scripts/bench/peers/bullmq-guide.mjs [part of a row's name]
+ *     node scripts/bench/peers/bullmq-guide.mjs [part of a row's name]
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { inspect, isDeepStrictEqual } from "node:util";
 
 import { Client } from "proglog";
 
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { redisMissing, redisVersion, withRedis } from "../queues/bullmq.js";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { redisMissing, redisVersion, withRedis } from "../queues/bullmq.ts";
 import { loadPeerPackage } from "./load-package.mjs";
-import { usePeerPackages } from "./packages.js";
+import { usePeerPackages } from "./packages.ts";
 
 /** How long a row watches for a job that shouldn't start. */
 const quietMs = 300;

@@ -8,7 +8,7 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { GiveUp, RetryAfter } from "proglog";
 
-import { until } from "../../../test/support/cluster/poll.js";
+import { until } from "../../../test/support/cluster/poll.ts";
 import { loadPeerPackage } from "./load-package.mjs";
 
 const { DelayedError, UnrecoverableError } = loadPeerPackage("bullmq");

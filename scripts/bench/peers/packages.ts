@@ -1,7 +1,7 @@
 /** The clients of NATS, Redis and BullMQ, which are installed when a comparison first needs them. */
 import { join } from "node:path";
 
-import { installOnDemand } from "../../../test/support/on-demand.js";
+import { installOnDemand } from "../../../test/support/on-demand.ts";
 
 /**
  * Installs the clients, and tells the programs that this process starts where they are.

@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-import { until } from "../../../test/support/cluster/poll.js";
-import { freePort } from "../../../test/support/cluster/ports.js";
-import { ClientProcess } from "../loads/client-process.js";
-import type { ClusterPids } from "../points/measure.js";
-import type { ClientStage } from "../points/stage.js";
-import { usePeerPackages } from "./packages.js";
-import { Server } from "./server.js";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { freePort } from "../../../test/support/cluster/ports.ts";
+import { ClientProcess } from "../loads/client-process.ts";
+import type { ClusterPids } from "../points/measure.ts";
+import type { ClientStage } from "../points/stage.ts";
+import { usePeerPackages } from "./packages.ts";
+import { Server } from "./server.ts";
 
 interface Started {
   readonly address: string;

@@ -1,12 +1,12 @@
 /** Measures points on this checkout and on something else, in turn, and prints their ratios. */
-import { median } from "../../../test/support/cluster/poll.js";
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import type { Measured } from "./measure.js";
-import type { Point } from "./points.js";
-import { warmUp } from "./rounds.js";
-import type { ClientStage } from "./stage.js";
+import { median } from "../../../test/support/cluster/poll.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import type { Measured } from "./measure.ts";
+import type { Point } from "./points.ts";
+import { warmUp } from "./rounds.ts";
+import type { ClientStage } from "./stage.ts";
 
 export interface Comparison extends Pick<Point, "name" | "yardstick"> {
   /** The rounds of this checkout, and then those of the other side if there is one. */

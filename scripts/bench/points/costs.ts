@@ -1,9 +1,9 @@
 /** `npm run bench -- --set costs`: measures the points of that set on three nodes. */
-import type { BenchOptions } from "../options.js";
-import { compare, comparisonTable } from "./compare.js";
-import type { Comparison } from "./compare.js";
-import { pointGroups } from "./points.js";
-import { runIn, withStage } from "./stage.js";
+import type { BenchOptions } from "../options.ts";
+import { compare, comparisonTable } from "./compare.ts";
+import type { Comparison } from "./compare.ts";
+import { pointGroups } from "./points.ts";
+import { runIn, withStage } from "./stage.ts";
 
 export async function measureCosts(
   options: BenchOptions,

@@ -2,12 +2,12 @@
  * `npm run bench -- --set failover`: the time from a signal to the leader until a later write is
  * acknowledged. Writes don't wait for each other, so no client's timeout or backoff is measured.
  */
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { ask, post } from "../../../test/support/cluster/http-client.js";
-import type { Answer } from "../../../test/support/cluster/http-client.js";
-import { briefly, median, until } from "../../../test/support/cluster/poll.js";
-import { EtcdCluster } from "../etcd/cluster.js";
-import type { BenchOptions } from "../options.js";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { ask, post } from "../../../test/support/cluster/http-client.ts";
+import type { Answer } from "../../../test/support/cluster/http-client.ts";
+import { briefly, median, until } from "../../../test/support/cluster/poll.ts";
+import { EtcdCluster } from "../etcd/cluster.ts";
+import type { BenchOptions } from "../options.ts";
 
 const message = "a".repeat(128);
 const put = { method: "POST", body: JSON.stringify({ key: btoa("key"), value: btoa(message) }) };

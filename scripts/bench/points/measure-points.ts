@@ -1,16 +1,16 @@
 /** Measures the points of a run, each together with the disk, and with etcd if that is wanted. */
-import { EtcdCluster } from "../etcd/cluster.js";
-import { findConnections, measureEtcd } from "../etcd/point.js";
-import type { EtcdMeasured } from "../etcd/point.js";
-import { timeFdatasync, timeRoundTrip } from "../machine/yardsticks.js";
-import type { BenchOptions } from "../options.js";
-import type { Timing } from "./measure.js";
-import { pointGroups } from "./points.js";
-import type { Point } from "./points.js";
-import { pointLine } from "./results.js";
-import type { PointResult } from "./results.js";
-import { Rounds, takeTurns, warmUp } from "./rounds.js";
-import type { Stage } from "./stage.js";
+import { EtcdCluster } from "../etcd/cluster.ts";
+import { findConnections, measureEtcd } from "../etcd/point.ts";
+import type { EtcdMeasured } from "../etcd/point.ts";
+import { timeFdatasync, timeRoundTrip } from "../machine/yardsticks.ts";
+import type { BenchOptions } from "../options.ts";
+import type { Timing } from "./measure.ts";
+import { pointGroups } from "./points.ts";
+import type { Point } from "./points.ts";
+import { pointLine } from "./results.ts";
+import type { PointResult } from "./results.ts";
+import { Rounds, takeTurns, warmUp } from "./rounds.ts";
+import type { Stage } from "./stage.ts";
 
 /** Number of syncs that are timed before each measured point, and again after it. */
 const syncCount = 300;

@@ -5,11 +5,11 @@
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 
-import type { ClientProcess, ClientTask } from "../loads/client-process.js";
-import { Meter } from "../loads/load.js";
-import type { Load } from "../loads/load.js";
-import { Samples } from "../loads/samples.js";
-import { usageOf } from "../machine/usage.js";
+import type { ClientProcess, ClientTask } from "../loads/client-process.ts";
+import { Meter } from "../loads/load.ts";
+import type { Load } from "../loads/load.ts";
+import { Samples } from "../loads/samples.ts";
+import { usageOf } from "../machine/usage.ts";
 
 /** How long a round warms up, and how long it is then measured. */
 export interface Timing {

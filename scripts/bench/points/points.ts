@@ -1,11 +1,11 @@
 /** The workloads, called points, that the benchmark measures on a cluster of three nodes. */
-import type { ClientUse } from "../loads/client-process.js";
-import { HttpLoad } from "../loads/http-load.js";
-import { RpcLoad } from "../loads/rpc-load.js";
-import type { BenchOptions } from "../options.js";
-import { measureClient, measureLoad } from "./measure.js";
-import type { Measured, Timing } from "./measure.js";
-import type { ClientStage, Stage } from "./stage.js";
+import type { ClientUse } from "../loads/client-process.ts";
+import { HttpLoad } from "../loads/http-load.ts";
+import { RpcLoad } from "../loads/rpc-load.ts";
+import type { BenchOptions } from "../options.ts";
+import { measureClient, measureLoad } from "./measure.ts";
+import type { Measured, Timing } from "./measure.ts";
+import type { ClientStage, Stage } from "./stage.ts";
 
 export interface Point<On = Stage> {
   readonly name: string;

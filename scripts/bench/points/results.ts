@@ -1,8 +1,8 @@
 /** The results of a run, and the Markdown tables that show them. */
-import type { EtcdMeasured } from "../etcd/point.js";
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import type { Measured } from "./measure.js";
+import type { EtcdMeasured } from "../etcd/point.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import type { Measured } from "./measure.ts";
 
 const mebibyte = 1024 * 1024;
 

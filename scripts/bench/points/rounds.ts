@@ -2,7 +2,7 @@
  * Repeats measurements that are compared with each other, in turn, so that all of them meet the
  * same disk and the same neighbours on a shared host.
  */
-import type { Measured, Timing } from "./measure.js";
+import type { Measured, Timing } from "./measure.ts";
 
 export const roundCount = 5;
 

@@ -1,12 +1,12 @@
 /** The benchmark's fixture: three nodes, and a process with the client. */
 import { setTimeout as pause } from "node:timers/promises";
 
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import type { ClusterOptions } from "../../../test/support/cluster/harness.js";
-import { ClientProcess } from "../loads/client-process.js";
-import { Meter } from "../loads/load.js";
-import { RpcLoad } from "../loads/rpc-load.js";
-import type { ClusterPids } from "./measure.js";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import type { ClusterOptions } from "../../../test/support/cluster/harness.ts";
+import { ClientProcess } from "../loads/client-process.ts";
+import { Meter } from "../loads/load.ts";
+import { RpcLoad } from "../loads/rpc-load.ts";
+import type { ClusterPids } from "./measure.ts";
 
 export const nodeFlags = ["--log-level", "warn", "--logs-max", "10000"];
 

@@ -6,13 +6,13 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 
-import type { TestCluster } from "../../../test/support/cluster/harness.js";
-import { median } from "../../../test/support/cluster/poll.js";
-import { freePort } from "../../../test/support/cluster/ports.js";
-import { markdownTable } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { usePeerPackages } from "../peers/packages.js";
-import { QueueProcess, createQueue, serversOf, tell } from "./queue-process.js";
+import type { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { median } from "../../../test/support/cluster/poll.ts";
+import { freePort } from "../../../test/support/cluster/ports.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { usePeerPackages } from "../peers/packages.ts";
+import { QueueProcess, createQueue, serversOf, tell } from "./queue-process.ts";
 
 export const redisMissing =
   "--peer bullmq needs the program redis-server. On Debian: apt-get install redis-server";

@@ -5,10 +5,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import type { Client } from "../../../src/client/client.js";
-import type { TestCluster } from "../../../test/support/cluster/harness.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { QueueProcess, createQueue, patience, serversOf } from "./queue-process.js";
+import type { Client } from "../../../src/client/client.ts";
+import type { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { QueueProcess, createQueue, patience, serversOf } from "./queue-process.ts";
 
 export interface KillSizes {
   readonly workers: number;

@@ -4,9 +4,9 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 
-import { Client } from "../../../src/client/client.js";
-import type { QueueSettings } from "../../../src/common/api/queues/queues.js";
-import type { TestCluster } from "../../../test/support/cluster/harness.js";
+import { Client } from "../../../src/client/client.ts";
+import type { QueueSettings } from "../../../src/common/api/queues/queues.ts";
+import type { TestCluster } from "../../../test/support/cluster/harness.ts";
 
 /** proglog's nodes, or BullMQ's Redis on this machine. */
 type Place = { readonly servers: readonly string[] } | { readonly redisPort: number };

@@ -5,15 +5,15 @@
 import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { Client } from "../../../src/index.js";
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { memoryOf, probeVariables } from "../../memory/node-memory.js";
-import { patienceMs, times } from "../loads/bulk.js";
-import { markdownTable } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { usePeerPackages } from "../peers/packages.js";
-import { withRedis } from "./bullmq.js";
+import { Client } from "../../../src/index.ts";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { memoryOf, probeVariables } from "../../memory/node-memory.ts";
+import { patienceMs, times } from "../loads/bulk.ts";
+import { markdownTable } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { usePeerPackages } from "../peers/packages.ts";
+import { withRedis } from "./bullmq.ts";
 
 const concurrency = 20;
 const jobMs = 100;

@@ -2,11 +2,11 @@
  * What a consumer group costs per record of a backlog, with the node and all consumers together.
  * Each group reads the backlog once to settle and warm up, and is then rewound and measured.
  */
-import { kafkaAddrOf, kafkaJs } from "../../../test/e2e/kafka/kafka-cluster.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { times } from "../loads/bulk.js";
-import { costOf, inBulk } from "./stage.js";
-import type { Stage } from "./stage.js";
+import { kafkaAddrOf, kafkaJs } from "../../../test/e2e/kafka/kafka-cluster.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { times } from "../loads/bulk.ts";
+import { costOf, inBulk } from "./stage.ts";
+import type { Stage } from "./stage.ts";
 
 export const largeGroup = 48;
 const waiting = { timeoutMs: 10 * 60_000, everyMs: 50 };

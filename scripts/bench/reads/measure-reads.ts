@@ -5,16 +5,16 @@
  *
  * The node restarts before the reads, so that they come from segments and not from its cache.
  */
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
-import type { BenchOptions } from "../options.js";
-import { restart, untilIdle, untilZero } from "../sizes/growth/nodes.js";
-import { spaced } from "../sizes/growth/trial.js";
-import { kafkaCost, largeGroup, sharedCost } from "./group-costs.js";
-import { costOf, inBulk, logName, startStage, writeSingly } from "./stage.js";
-import type { Stage } from "./stage.js";
-import { ways } from "./ways.js";
-import type { Way } from "./ways.js";
+import { markdownTable } from "../markdown-table.ts";
+import type { Column } from "../markdown-table.ts";
+import type { BenchOptions } from "../options.ts";
+import { restart, untilIdle, untilZero } from "../sizes/growth/nodes.ts";
+import { spaced } from "../sizes/growth/trial.ts";
+import { kafkaCost, largeGroup, sharedCost } from "./group-costs.ts";
+import { costOf, inBulk, logName, startStage, writeSingly } from "./stage.ts";
+import type { Stage } from "./stage.ts";
+import { ways } from "./ways.ts";
+import type { Way } from "./ways.ts";
 
 type Say = (line: string) => void;
 /** Microseconds per record. */

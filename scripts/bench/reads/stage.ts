@@ -6,14 +6,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import type * as Http from "../../../src/client/http.js";
-import type * as Grpc from "../../../src/index.js";
-import { startKafkaCluster } from "../../../test/e2e/kafka/kafka-cluster.js";
-import { GatewayProcess } from "../../../test/support/cluster/gateway-process.js";
-import type { NodeProcess, TestCluster } from "../../../test/support/cluster/harness.js";
-import { times } from "../loads/bulk.js";
-import { usageOf } from "../machine/usage.js";
-import type { BenchOptions } from "../options.js";
+import type * as Http from "../../../src/client/http.ts";
+import type * as Grpc from "../../../src/index.ts";
+import { startKafkaCluster } from "../../../test/e2e/kafka/kafka-cluster.ts";
+import { GatewayProcess } from "../../../test/support/cluster/gateway-process.ts";
+import type { NodeProcess, TestCluster } from "../../../test/support/cluster/harness.ts";
+import { times } from "../loads/bulk.ts";
+import { usageOf } from "../machine/usage.ts";
+import type { BenchOptions } from "../options.ts";
 
 export const logName = "events";
 export const patient = { readTimeoutMs: 120_000, deliveryTimeoutMs: 120_000, onWarning: () => {} };

@@ -7,15 +7,15 @@ import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { LogClient } from "../../../src/gen/log/v1/log.js";
-import type { ConsumeResponse } from "../../../src/gen/log/v1/log.js";
-import { kafkaAddrOf, kafkaJs } from "../../../test/e2e/kafka/kafka-cluster.js";
-import { ask } from "../../../test/support/cluster/http-client.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { rpcSecrets } from "../../../test/support/cluster/secrets.js";
-import { patience } from "../sizes/growth/nodes.js";
-import { logName, stageFlags } from "./stage.js";
-import type { Stage } from "./stage.js";
+import { LogClient } from "../../../src/gen/log/v1/log.ts";
+import type { ConsumeResponse } from "../../../src/gen/log/v1/log.ts";
+import { kafkaAddrOf, kafkaJs } from "../../../test/e2e/kafka/kafka-cluster.ts";
+import { ask } from "../../../test/support/cluster/http-client.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { rpcSecrets } from "../../../test/support/cluster/secrets.ts";
+import { patience } from "../sizes/growth/nodes.ts";
+import { logName, stageFlags } from "./stage.ts";
+import type { Stage } from "./stage.ts";
 
 export interface Way {
   readonly name: string;

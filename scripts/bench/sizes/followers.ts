@@ -4,14 +4,14 @@
  */
 import { get } from "node:http";
 
-import { Channels } from "../../../src/client/grpc/channel.js";
-import { systemClock } from "../../../src/common/system.js";
-import { Client } from "../../../src/index.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { until } from "../../../test/support/cluster/poll.js";
-import { usageOf } from "../machine/usage.js";
-import type { BenchOptions } from "../options.js";
+import { Channels } from "../../../src/client/grpc/channel.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { Client } from "../../../src/index.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { TestCluster } from "../../../test/support/cluster/harness.ts";
+import { until } from "../../../test/support/cluster/poll.ts";
+import { usageOf } from "../machine/usage.ts";
+import type { BenchOptions } from "../options.ts";
 
 const aims = { costFactor: 2, kibibytes: 50 };
 const flags = ["--streams-max", "65536", "--http-connections-max", "65536", "--log-level", "warn"];

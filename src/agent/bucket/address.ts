@@ -3,7 +3,7 @@
  *
  * No error shows either of them, because people put credentials into URLs.
  */
-import { UsageError } from "../../common/usage-error.js";
+import { UsageError } from "../../common/usage-error.ts";
 
 /** A key has at most 1024 bytes, and the names of objects need up to half of that. */
 const prefixBytesMax = 512;

@@ -7,10 +7,10 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 
-import type { Lane } from "../../common/work-budget.js";
-import { BucketError } from "../../storage/bucket/bucket.js";
-import type { ByteRange } from "../../storage/bucket/bucket.js";
-import { unexpectedResponse } from "./s3-errors.js";
+import type { Lane } from "../../common/work-budget.ts";
+import { BucketError } from "../../storage/bucket/bucket.ts";
+import type { ByteRange } from "../../storage/bucket/bucket.ts";
+import { unexpectedResponse } from "./s3-errors.ts";
 
 const sliceBytes = 256 * 1024;
 /** Smaller buffers are joined, because each write costs a system call. */

@@ -3,10 +3,10 @@
  *
  * The S3 library is loaded only here, so a program without a bucket never loads it (ADR-0055).
  */
-import { systemBudget } from "../../common/system.js";
-import type { Bucket } from "../../storage/bucket/bucket.js";
-import { bucketAddressRule, checkBucketEndpoint, parseBucketAddress } from "./address.js";
-import { UsageError } from "../../common/usage-error.js";
+import { systemBudget } from "../../common/system.ts";
+import type { Bucket } from "../../storage/bucket/bucket.ts";
+import { bucketAddressRule, checkBucketEndpoint, parseBucketAddress } from "./address.ts";
+import { UsageError } from "../../common/usage-error.ts";
 
 export interface BucketLocation {
   /** `s3://name/prefix`. */
@@ -37,6 +37,6 @@ export async function openBucket(
     throw new UsageError(`That isn't the address of a bucket. Use ${bucketAddressRule}.`);
   }
   if (endpoint !== undefined) checkBucketEndpoint(endpoint);
-  const { S3Bucket } = await import("./s3-bucket.js");
+  const { S3Bucket } = await import("./s3-bucket.ts");
   return new S3Bucket({ address, source, endpoint, region, lane: systemBudget.lane("bucket") });
 }

@@ -20,20 +20,20 @@ import {
 } from "@aws-sdk/client-s3";
 import type { ListObjectsV2Output, S3ClientConfig } from "@aws-sdk/client-s3";
 
-import { unlessAborted } from "../../common/abort.js";
-import { assert } from "../../common/assert.js";
-import type { Lane } from "../../common/work-budget.js";
-import { BucketError, KeptObjects, removeCountMax } from "../../storage/bucket/bucket.js";
+import { unlessAborted } from "../../common/abort.ts";
+import { assert } from "../../common/assert.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import { BucketError, KeptObjects, removeCountMax } from "../../storage/bucket/bucket.ts";
 import type {
   Bucket,
   ByteRange,
   ListedObject,
   ListPage,
   ListRequest,
-} from "../../storage/bucket/bucket.js";
-import type { BucketAddress } from "./address.js";
-import { md5Of, receive, streamOf } from "./bodies.js";
-import { StoreAgent } from "./https-agent.js";
+} from "../../storage/bucket/bucket.ts";
+import type { BucketAddress } from "./address.ts";
+import { md5Of, receive, streamOf } from "./bodies.ts";
+import { StoreAgent } from "./https-agent.ts";
 import {
   bucketErrorOf,
   credentialsErrorOf,
@@ -41,7 +41,7 @@ import {
   mayNeedNewCredentials,
   throwAboutBucket,
   unexpectedResponse,
-} from "./s3-errors.js";
+} from "./s3-errors.ts";
 
 export interface S3BucketParts {
   readonly address: BucketAddress;

@@ -4,8 +4,8 @@
  * The message never quotes the server or the library. Their texts can have an access key, a
  * session token or the output of a program that provides credentials. Only codes are shown.
  */
-import { BucketError, BusyStore, StaleCredentials } from "../../storage/bucket/bucket.js";
-import type { BucketFault } from "../../storage/bucket/bucket.js";
+import { BucketError, BusyStore, StaleCredentials } from "../../storage/bucket/bucket.ts";
+import type { BucketFault } from "../../storage/bucket/bucket.ts";
 
 /** The members that an error of the library, or of Node.js, may have. */
 interface S3Failure {

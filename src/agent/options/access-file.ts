@@ -4,15 +4,15 @@
  */
 import { readFileSync } from "node:fs";
 
-import { ProglogError } from "../../common/errors.js";
-import { decodeText } from "../../common/text/decode.js";
-import { mayHoldSecret } from "../../common/text/secret-text.js";
-import { Access } from "../../security/access.js";
-import type { AccessOptions } from "../../security/rules.js";
-import type { NodeOptions } from "./options.js";
-import { readSettings } from "./settings-file.js";
-import type { SettingsFile } from "./settings-file.js";
-import { UsageError } from "../../common/usage-error.js";
+import { ProglogError } from "../../common/errors.ts";
+import { decodeText } from "../../common/text/decode.ts";
+import { mayHoldSecret } from "../../common/text/secret-text.ts";
+import { Access } from "../../security/access.ts";
+import type { AccessOptions } from "../../security/rules.ts";
+import type { NodeOptions } from "./options.ts";
+import { readSettings } from "./settings-file.ts";
+import type { SettingsFile } from "./settings-file.ts";
+import { UsageError } from "../../common/usage-error.ts";
 
 export type SecurityOptions = Pick<
   NodeOptions,

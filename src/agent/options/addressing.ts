@@ -8,9 +8,9 @@ import { lookup } from "node:dns/promises";
 import { createServer, isIP } from "node:net";
 import { hostname, networkInterfaces } from "node:os";
 
-import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.js";
-import type { Address } from "../../wire/addresses.js";
-import { StartError } from "../start-error.js";
+import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.ts";
+import type { Address } from "../../wire/addresses.ts";
+import { StartError } from "../start-error.ts";
 
 /** An address to listen on. If the system has chosen its port, the port is held until then. */
 export interface Bindable extends Address {

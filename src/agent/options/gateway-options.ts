@@ -3,15 +3,15 @@
  * the options file may also set options that only nodes have. A gateway ignores these, so that one
  * image or file can serve nodes and gateways.
  */
-import type { GivenHttpOptions } from "../../http/options.js";
-import { memoryFor, readerMemoryOf } from "./memory.js";
-import { allowedHosts } from "./open-server.js";
-import { kibibyte, mebibyte } from "./option-kinds.js";
-import type { ResolvedOptions } from "./option-sources.js";
-import { optionTable } from "./option-table.js";
-import { checkDistinct, gatewayListeners, optionKeys } from "./options.js";
-import type { NodeOptions, OptionValues } from "./options.js";
-import { UsageError } from "../../common/usage-error.js";
+import type { GivenHttpOptions } from "../../http/options.ts";
+import { memoryFor, readerMemoryOf } from "./memory.ts";
+import { allowedHosts } from "./open-server.ts";
+import { kibibyte, mebibyte } from "./option-kinds.ts";
+import type { ResolvedOptions } from "./option-sources.ts";
+import { optionTable } from "./option-table.ts";
+import { checkDistinct, gatewayListeners, optionKeys } from "./options.ts";
+import type { NodeOptions, OptionValues } from "./options.ts";
+import { UsageError } from "../../common/usage-error.ts";
 
 type Table = typeof optionTable;
 

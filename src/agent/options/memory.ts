@@ -6,8 +6,8 @@
  */
 import { totalmem } from "node:os";
 
-import { hardLimitBytes } from "./cgroups.js";
-import { mebibyte } from "./option-kinds.js";
+import { hardLimitBytes } from "./cgroups.ts";
+import { mebibyte } from "./option-kinds.ts";
 
 export const memoryBytesMin = 256 * mebibyte;
 /** For Node.js, the code, the heap, and the buffers that await a collection. */

@@ -6,10 +6,10 @@
 import { BlockList, isIP } from "node:net";
 import { hostname } from "node:os";
 
-import { UsageError } from "../../common/usage-error.js";
-import { parseAddress } from "../../wire/addresses.js";
-import { flagOf } from "./options.js";
-import type { ListenerKey, OptionKey, OptionValues } from "./options.js";
+import { UsageError } from "../../common/usage-error.ts";
+import { parseAddress } from "../../wire/addresses.ts";
+import { flagOf } from "./options.ts";
+import type { ListenerKey, OptionKey, OptionValues } from "./options.ts";
 
 type Options = Pick<OptionValues, "accessFile" | "tls" | "allowUnauthenticated" | "allowHost"> &
   Partial<OptionValues>;

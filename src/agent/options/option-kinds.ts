@@ -4,21 +4,21 @@
  * A value that doesn't fit its row is refused, never adjusted. Zero is a value like any other and
  * never means "use the default".
  */
-import { formatValue } from "../../common/format-value.js";
+import { formatValue } from "../../common/format-value.ts";
 import {
   isPemText,
   isPlainPath,
   mayHoldSecret,
   withoutUrlSecrets,
-} from "../../common/text/secret-text.js";
-import { byteUnits, parseSize } from "../../common/text/size.js";
-import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
-import type { Tags } from "../../common/tags.js";
-import { parseAddress } from "../../wire/addresses.js";
-import { refuseShellPath } from "./shell-paths.js";
-import { bucketAddressRule, parseBucketAddress } from "../bucket/address.js";
-import { formatDuration, parseDuration } from "../../common/text/duration.js";
-import { UsageError } from "../../common/usage-error.js";
+} from "../../common/text/secret-text.ts";
+import { byteUnits, parseSize } from "../../common/text/size.ts";
+import { parseTags, tagCountMax, tagsText } from "../../common/tags.ts";
+import type { Tags } from "../../common/tags.ts";
+import { parseAddress } from "../../wire/addresses.ts";
+import { refuseShellPath } from "./shell-paths.ts";
+import { bucketAddressRule, parseBucketAddress } from "../bucket/address.ts";
+import { formatDuration, parseDuration } from "../../common/text/duration.ts";
+import { UsageError } from "../../common/usage-error.ts";
 
 export const kibibyte = 2 ** 10;
 export const mebibyte = 2 ** 20;

@@ -5,10 +5,10 @@
  * or file key is an error. So is a misspelt variable. Any other unknown `PROGLOG_` variable is
  * only a warning, because other programs set variables too.
  */
-import { isPemText, mayHoldSecret } from "../../common/text/secret-text.js";
-import { listedIn } from "../../observability/trace-settings.js";
-import type { OptionRow } from "./option-kinds.js";
-import { optionTable } from "./option-table.js";
+import { isPemText, mayHoldSecret } from "../../common/text/secret-text.ts";
+import { listedIn } from "../../observability/trace-settings.ts";
+import type { OptionRow } from "./option-kinds.ts";
+import { optionTable } from "./option-table.ts";
 import {
   completeOptions,
   environmentNameOf,
@@ -16,11 +16,11 @@ import {
   isOptionKey,
   optionKeys,
   parseOption,
-} from "./options.js";
-import type { OptionKey, OptionValues } from "./options.js";
-import { readSettings } from "./settings-file.js";
-import { checkVariables } from "./unknown-variables.js";
-import { UsageError } from "../../common/usage-error.js";
+} from "./options.ts";
+import type { OptionKey, OptionValues } from "./options.ts";
+import { readSettings } from "./settings-file.ts";
+import { checkVariables } from "./unknown-variables.ts";
+import { UsageError } from "../../common/usage-error.ts";
 
 /** Where a value was set, and the name that it has there. */
 export type OptionSource =

@@ -6,10 +6,10 @@
  * derived from the key. The types of the options, `--help`, docs/reference/options.md and the
  * schema of the Helm chart come from the rows, so run `npm run gen` after a change.
  */
-import { logLevels } from "../../observability/logger.js";
-import { memoryBytesMin, memoryFor } from "./memory.js";
-import { gibibyte, kibibyte, mebibyte } from "./option-kinds.js";
-import type { OptionRows } from "./option-kinds.js";
+import { logLevels } from "../../observability/logger.ts";
+import { memoryBytesMin, memoryFor } from "./memory.ts";
+import { gibibyte, kibibyte, mebibyte } from "./option-kinds.ts";
+import type { OptionRows } from "./option-kinds.ts";
 
 const identity = {
   nodeName: {

@@ -5,11 +5,11 @@
  * Options that pass these checks are valid, each by itself and all together. The code that gets
  * them doesn't check them again.
  */
-import { checkBucketEndpoint } from "../bucket/address.js";
-import { readValue, valueText, withDefaults } from "./option-kinds.js";
-import type { ValueOf, ValuesOf } from "./option-kinds.js";
-import { optionTable } from "./option-table.js";
-import { UsageError } from "../../common/usage-error.js";
+import { checkBucketEndpoint } from "../bucket/address.ts";
+import { readValue, valueText, withDefaults } from "./option-kinds.ts";
+import type { ValueOf, ValuesOf } from "./option-kinds.ts";
+import { optionTable } from "./option-table.ts";
+import { UsageError } from "../../common/usage-error.ts";
 
 /** The options of a node, and the file that some of them came from. */
 export type OptionValues = ValuesOf<typeof optionTable>;

@@ -8,10 +8,10 @@ import { statSync } from "node:fs";
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
 import type { YAMLError } from "yaml";
 
-import { ownerAdvice } from "../../common/denied-file.js";
-import { UsageError } from "../../common/usage-error.js";
-import { startOf, YamlPitfalls } from "./yaml-pitfalls.js";
-import type { Dialect, Refuse } from "./yaml-pitfalls.js";
+import { ownerAdvice } from "../../common/denied-file.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import { startOf, YamlPitfalls } from "./yaml-pitfalls.ts";
+import type { Dialect, Refuse } from "./yaml-pitfalls.ts";
 
 const bytesMax = 1024 * 1024;
 const nodeDialect: Dialect = { isDescription: false, isData: (keys) => keys.at(-1) === "claims" };

@@ -6,7 +6,7 @@
  */
 import { existsSync } from "node:fs";
 
-import { UsageError } from "../../common/usage-error.js";
+import { UsageError } from "../../common/usage-error.ts";
 
 const shellWord = /^(?:~[\w.-]*|\$\w+|\$\{\w+\}|%\w+%)(?=$|[/\\])/;
 

@@ -5,8 +5,8 @@
  * the wrong directory. Any other variable must never stop it, because other programs set such
  * variables too.
  */
-import { UsageError } from "../../common/usage-error.js";
-import { environmentNameOf, optionKeys } from "./options.js";
+import { UsageError } from "../../common/usage-error.ts";
+import { environmentNameOf, optionKeys } from "./options.ts";
 
 /** Options of `proglog`, which can run in the same environment. */
 const clientNames = ["PROGLOG_SERVER", "PROGLOG_TOKEN", "PROGLOG_LOG", "PROGLOG_TLS_SERVER_NAME"];

@@ -4,11 +4,11 @@
  * Any free slot is safe to take. The order only saves time, because the disk can't tell who is a
  * member: a node notes that it has left before the leader answers, and may never hear of a removal.
  */
-import { StartError } from "../start-error.js";
-import { refuseConflicts } from "./conflicts.js";
-import type { Shortage } from "./space.js";
-import { hasCluster } from "./volume.js";
-import type { HeldSlot, Slot, Volume } from "./volume.js";
+import { StartError } from "../start-error.ts";
+import { refuseConflicts } from "./conflicts.ts";
+import type { Shortage } from "./space.ts";
+import { hasCluster } from "./volume.ts";
+import type { HeldSlot, Slot, Volume } from "./volume.ts";
 
 /**
  * Locks a free slot, or a new one if all are in use.

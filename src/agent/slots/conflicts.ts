@@ -3,9 +3,9 @@
  * so with two clusters in a volume, chance would decide which one it serves. With two copies of one
  * node, it might take the older copy, which has forgotten its votes and acknowledgements.
  */
-import { StartError } from "../start-error.js";
-import { hasCluster } from "./volume.js";
-import type { Slot } from "./volume.js";
+import { StartError } from "../start-error.ts";
+import { hasCluster } from "./volume.ts";
+import type { Slot } from "./volume.ts";
 
 /** @throws StartError that names the slots. */
 export function refuseConflicts(slots: readonly Slot[]): void {

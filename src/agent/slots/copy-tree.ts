@@ -2,8 +2,8 @@
  * Copies files and directories from one disk to another, and syncs each of them. Nobody may change
  * the source meanwhile.
  */
-import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
+import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
 
 const chunkBytes = 1024 * 1024;
 

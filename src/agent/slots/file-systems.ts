@@ -3,7 +3,7 @@
  * Network and FUSE file systems, such as the bind mounts of Docker Desktop, may grant the same lock
  * twice, and no test from within one process can show that. So only known local ones are allowed.
  */
-import { StartError } from "../start-error.js";
+import { StartError } from "../start-error.ts";
 
 /** By the numbers of Linux's statfs(2). ext2 and ext3 have that of ext4. */
 const trusted = new Map([

@@ -13,21 +13,21 @@
  *    stays in `raft/`. Every release refuses a directory that has something there and no identity,
  *    so none starts an empty cluster in it.
  */
-import type { Logger } from "../../observability/logger.js";
-import { DiskError, readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
+import type { Logger } from "../../observability/logger.ts";
+import { DiskError, readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
 import {
   identityNames,
   readIdentity,
   refuseLostIdentity,
   writeIdentity,
-} from "../../storage/identity.js";
-import type { Identity } from "../../storage/identity.js";
-import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
-import { StartError } from "../start-error.js";
-import { refuseConflicts } from "./conflicts.js";
-import { copyTree } from "./copy-tree.js";
-import type { HeldSlot, Volume } from "./volume.js";
+} from "../../storage/identity.ts";
+import type { Identity } from "../../storage/identity.ts";
+import { raftLogDefaults } from "../../storage/raft-log/raft-log.ts";
+import { StartError } from "../start-error.ts";
+import { refuseConflicts } from "./conflicts.ts";
+import { copyTree } from "./copy-tree.ts";
+import type { HeldSlot, Volume } from "./volume.ts";
 
 /** A node's files, apart from its identity and its lock. A volume may have others too. */
 const nodeNames =

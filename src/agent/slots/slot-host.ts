@@ -12,19 +12,19 @@
  * that the node isn't a member, and that this can't be undone. No slot is deleted while a member
  * reports damage, because the slot may have the only intact copy.
  */
-import { textOfThrown } from "../../common/callbacks.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Explanation, Finding } from "../../service/explain/types.js";
-import type { RunningNode } from "../running-node.js";
-import { claim } from "./claim.js";
-import { refuseConflicts } from "./conflicts.js";
-import { shortageIn } from "./space.js";
-import type { Shortage, SlotSizes } from "./space.js";
-import { hasCluster } from "./volume.js";
-import type { HeldSlot, Slot, Volume } from "./volume.js";
+import { textOfThrown } from "../../common/callbacks.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Explanation, Finding } from "../../service/explain/types.ts";
+import type { RunningNode } from "../running-node.ts";
+import { claim } from "./claim.ts";
+import { refuseConflicts } from "./conflicts.ts";
+import { shortageIn } from "./space.ts";
+import type { Shortage, SlotSizes } from "./space.ts";
+import { hasCluster } from "./volume.ts";
+import type { HeldSlot, Slot, Volume } from "./volume.ts";
 
 /** The time between two looks at the cluster and the slots, in election timeouts. */
 const timeoutsPerLook = 4;

@@ -9,7 +9,7 @@
  * Invariant: a process creates its slot before it measures. So of several processes that start
  * together, the last one to measure counts the slots of all the others.
  */
-import type { Volume } from "./volume.js";
+import type { Volume } from "./volume.ts";
 
 /** The sizes that the decision needs. */
 export interface SlotSizes {

@@ -6,23 +6,23 @@ import type { Dirent } from "node:fs";
 import { lstat, readdir, statfs } from "node:fs/promises";
 import { join, resolve } from "node:path";
 
-import { systemClock, systemRandom } from "../../common/system.js";
-import type { Logger } from "../../observability/logger.js";
-import { asideDirectory } from "../../storage/damage.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import { NodeDisk } from "../../storage/disk/node-disk.js";
-import { readIdentity } from "../../storage/identity.js";
-import { explainDeniedFile } from "../file-ownership.js";
-import { startError, startNode } from "../node.js";
-import type { StartedNode } from "../node.js";
-import { resolveAll } from "../options/addressing.js";
-import type { NodeOptions } from "../options/options.js";
-import { StartError } from "../start-error.js";
-import { refuseUntrusted } from "./file-systems.js";
-import { importNode } from "./import.js";
-import { SlotHost } from "./slot-host.js";
-import type { SlotAssignment } from "./slot-host.js";
-import { Volume } from "./volume.js";
+import { systemClock, systemRandom } from "../../common/system.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { asideDirectory } from "../../storage/damage.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import { NodeDisk } from "../../storage/disk/node-disk.ts";
+import { readIdentity } from "../../storage/identity.ts";
+import { explainDeniedFile } from "../file-ownership.ts";
+import { startError, startNode } from "../node.ts";
+import type { StartedNode } from "../node.ts";
+import { resolveAll } from "../options/addressing.ts";
+import type { NodeOptions } from "../options/options.ts";
+import { StartError } from "../start-error.ts";
+import { refuseUntrusted } from "./file-systems.ts";
+import { importNode } from "./import.ts";
+import { SlotHost } from "./slot-host.ts";
+import type { SlotAssignment } from "./slot-host.ts";
+import { Volume } from "./volume.ts";
 
 export function openVolume(directory: string, use: "read" | "write" = "write"): Volume {
   return new Volume({

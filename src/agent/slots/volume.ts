@@ -11,12 +11,12 @@
  * just been deleted finds it without content, and lets it go. There is no lock for the whole
  * volume, because a paused process would keep it.
  */
-import type { Random } from "../../common/random.js";
-import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
-import type { Identity } from "../../storage/identity.js";
-import { parseAddress } from "../../wire/addresses.js";
+import type { Random } from "../../common/random.ts";
+import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import { readIdentity, refuseLostIdentity } from "../../storage/identity.ts";
+import type { Identity } from "../../storage/identity.ts";
+import { parseAddress } from "../../wire/addresses.ts";
 
 const slotName = /^slot-[\w-]+$/;
 const tempName = /^new-[0-9a-f]{12}$/;

@@ -10,11 +10,11 @@ import type { ChildProcess } from "node:child_process";
 import { closeSync, fstatSync, mkdirSync, openSync, readSync } from "node:fs";
 import { join, resolve } from "node:path";
 
-import { printableValue } from "../../agent/options/option-kinds.js";
-import { optionTable } from "../../agent/options/option-table.js";
-import { environmentNameOf } from "../../agent/options/options.js";
-import type { OptionKey } from "../../agent/options/options.js";
-import { quoted, withVariable } from "../shell-quoting.js";
+import { printableValue } from "../../agent/options/option-kinds.ts";
+import { optionTable } from "../../agent/options/option-table.ts";
+import { environmentNameOf } from "../../agent/options/options.ts";
+import type { OptionKey } from "../../agent/options/options.ts";
+import { quoted, withVariable } from "../shell-quoting.ts";
 
 export interface ChildNodeOptions {
   readonly name: string;

@@ -10,10 +10,10 @@ import type { IncomingMessage } from "node:http";
 import { get as getSecurely } from "node:https";
 import { json } from "node:stream/consumers";
 
-import type { Clock } from "../../common/clock.js";
-import { quorumCount } from "../../raft/index.js";
-import type { TlsFiles } from "../../wire/tls/tls-files.js";
-import type { ChildNode } from "./child-node.js";
+import type { Clock } from "../../common/clock.ts";
+import { quorumCount } from "../../raft/index.ts";
+import type { TlsFiles } from "../../wire/tls/tls-files.ts";
+import type { ChildNode } from "./child-node.ts";
 
 /** A cluster that is complete. */
 export interface Formed {

@@ -8,29 +8,29 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
-import { readAccess } from "../../agent/options/access-file.js";
-import { withDefaults } from "../../agent/options/option-kinds.js";
-import type { OptionRows, ValuesOf } from "../../agent/options/option-kinds.js";
-import { optionTable } from "../../agent/options/option-table.js";
-import { environmentNameOf, flagOf } from "../../agent/options/options.js";
-import { UsageError } from "../../common/usage-error.js";
-import { sleep } from "../../common/clock.js";
-import type { Access } from "../../security/access.js";
-import { NodeDisk } from "../../storage/disk/node-disk.js";
-import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
-import { TlsFiles } from "../../wire/tls/tls-files.js";
-import { exitCodes } from "../process-context.js";
-import type { ProcessContext } from "../process-context.js";
-import { quoted, variable } from "../shell-quoting.js";
-import type { CertificatePaths } from "./certs/certificate-files.js";
-import { curlArguments, tlsFlags } from "./certs/certs.js";
-import { ensureCertificates, keepCertificates } from "./certs/cluster-certificates.js";
-import type { ClusterCertificates } from "./certs/cluster-certificates.js";
-import { ChildNode, dataDirectoryIn } from "./child-node.js";
-import { formedCluster } from "./cluster-poll.js";
-import type { Formed } from "./cluster-poll.js";
-import { readFlags } from "./node-flags.js";
-import type { SplitArguments } from "./node-flags.js";
+import { readAccess } from "../../agent/options/access-file.ts";
+import { withDefaults } from "../../agent/options/option-kinds.ts";
+import type { OptionRows, ValuesOf } from "../../agent/options/option-kinds.ts";
+import { optionTable } from "../../agent/options/option-table.ts";
+import { environmentNameOf, flagOf } from "../../agent/options/options.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Access } from "../../security/access.ts";
+import { NodeDisk } from "../../storage/disk/node-disk.ts";
+import { readIdentity, refuseLostIdentity } from "../../storage/identity.ts";
+import { TlsFiles } from "../../wire/tls/tls-files.ts";
+import { exitCodes } from "../process-context.ts";
+import type { ProcessContext } from "../process-context.ts";
+import { quoted, variable } from "../shell-quoting.ts";
+import type { CertificatePaths } from "./certs/certificate-files.ts";
+import { curlArguments, tlsFlags } from "./certs/certs.ts";
+import { ensureCertificates, keepCertificates } from "./certs/cluster-certificates.ts";
+import type { ClusterCertificates } from "./certs/cluster-certificates.ts";
+import { ChildNode, dataDirectoryIn } from "./child-node.ts";
+import { formedCluster } from "./cluster-poll.ts";
+import type { Formed } from "./cluster-poll.ts";
+import { readFlags } from "./node-flags.ts";
+import type { SplitArguments } from "./node-flags.ts";
 
 /** The command's own options. */
 export const clusterTable = {

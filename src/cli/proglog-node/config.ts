@@ -3,21 +3,21 @@
  * so you can check the options of a node before you start it. It also checks the access
  * file. It never prints a secret.
  */
-import { accessOf } from "../../agent/options/access-file.js";
+import { accessOf } from "../../agent/options/access-file.ts";
 import {
   defaultText,
   plainText,
   printableValue,
   valueText,
-} from "../../agent/options/option-kinds.js";
-import { describeSource } from "../../agent/options/option-sources.js";
-import type { ResolvedOptions } from "../../agent/options/option-sources.js";
-import { optionTable } from "../../agent/options/option-table.js";
-import { flagOf, optionKeys } from "../../agent/options/options.js";
-import type { OptionKey } from "../../agent/options/options.js";
-import { UsageError } from "../../common/usage-error.js";
-import { exitCodes } from "../process-context.js";
-import type { ProcessContext } from "../process-context.js";
+} from "../../agent/options/option-kinds.ts";
+import { describeSource } from "../../agent/options/option-sources.ts";
+import type { ResolvedOptions } from "../../agent/options/option-sources.ts";
+import { optionTable } from "../../agent/options/option-table.ts";
+import { flagOf, optionKeys } from "../../agent/options/options.ts";
+import type { OptionKey } from "../../agent/options/options.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import { exitCodes } from "../process-context.ts";
+import type { ProcessContext } from "../process-context.ts";
 
 /**
  * Prints the options first, because they show where the path of a wrong file was set.

@@ -3,9 +3,9 @@
  *
  * Only log events may go to standard output.
  */
-import type { GatewayOptions } from "../../agent/options/gateway-options.js";
-import type { ProcessContext } from "../process-context.js";
-import { runService } from "./service-lifecycle.js";
+import type { GatewayOptions } from "../../agent/options/gateway-options.ts";
+import type { ProcessContext } from "../process-context.ts";
+import { runService } from "./service-lifecycle.ts";
 
 /** Runs the gateway until it's stopped, and resolves with the exit code. */
 export async function runGateway(

@@ -12,8 +12,8 @@ import { executionAsyncResource } from "node:async_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-import type { Clock } from "../../common/clock.js";
-import { onDiscard } from "../../common/discards.js";
+import type { Clock } from "../../common/clock.ts";
+import { onDiscard } from "../../common/discards.ts";
 
 const growthPercent = { least: 25, most: 300 };
 /** How much of `--memory-bytes` the heap may grow by. */

@@ -5,17 +5,17 @@
  */
 import { join } from "node:path";
 
-import { dryRunEntries } from "../../restore/dry-run.js";
-import { entriesAfter } from "../../restore/stored-entries.js";
-import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import { NodeDisk } from "../../storage/disk/node-disk.js";
-import type { StoredState } from "../../storage/inspect/inspect-report.js";
-import { inspectDirectory } from "../../storage/inspect/inspect.js";
-import { exitCodes } from "../process-context.js";
-import type { ProcessContext } from "../process-context.js";
-import { warnIfRunning } from "./lock-holder.js";
-import { badEntryLines } from "./recover-lines.js";
+import { dryRunEntries } from "../../restore/dry-run.ts";
+import { entriesAfter } from "../../restore/stored-entries.ts";
+import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import { NodeDisk } from "../../storage/disk/node-disk.ts";
+import type { StoredState } from "../../storage/inspect/inspect-report.ts";
+import { inspectDirectory } from "../../storage/inspect/inspect.ts";
+import { exitCodes } from "../process-context.ts";
+import type { ProcessContext } from "../process-context.ts";
+import { warnIfRunning } from "./lock-holder.ts";
+import { badEntryLines } from "./recover-lines.ts";
 
 /** Prints a summary of the directory, and the damage on standard error. */
 export async function inspect(directory: string, context: ProcessContext): Promise<number> {

@@ -9,8 +9,8 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 
-import { lockFile } from "../../storage/disk/node-disk.js";
-import type { ProcessContext } from "../process-context.js";
+import { lockFile } from "../../storage/disk/node-disk.ts";
+import type { ProcessContext } from "../process-context.ts";
 
 /** A line such as `1: POSIX  ADVISORY  WRITE 4711 fe:00:131073 0 EOF`. */
 const lockPattern = /^\d+: POSIX +\S+ +WRITE +(\d+) +([\da-f]+):([\da-f]+):(\d+) /gm;

@@ -8,7 +8,7 @@
 import { fstatSync, write, writeSync } from "node:fs";
 import { isatty } from "node:tty";
 
-import type { Clock } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.ts";
 
 /** Maximum bytes of waiting lines. Further lines are dropped. */
 const waitingBytesMax = 4 * 1024 * 1024;

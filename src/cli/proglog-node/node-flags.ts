@@ -4,13 +4,13 @@
  */
 import type { Argv } from "yargs";
 
-import { defaultText, plainText, rangeText, readValue } from "../../agent/options/option-kinds.js";
-import type { OptionRow, OptionRows, ValuesOf } from "../../agent/options/option-kinds.js";
-import { resolveOptions } from "../../agent/options/option-sources.js";
-import type { ResolvedOptions } from "../../agent/options/option-sources.js";
-import { optionGroups } from "../../agent/options/option-table.js";
-import { flagOf, optionKeys } from "../../agent/options/options.js";
-import type { ProcessContext } from "../process-context.js";
+import { defaultText, plainText, rangeText, readValue } from "../../agent/options/option-kinds.ts";
+import type { OptionRow, OptionRows, ValuesOf } from "../../agent/options/option-kinds.ts";
+import { resolveOptions } from "../../agent/options/option-sources.ts";
+import type { ResolvedOptions } from "../../agent/options/option-sources.ts";
+import { optionGroups } from "../../agent/options/option-table.ts";
+import { flagOf, optionKeys } from "../../agent/options/options.ts";
+import type { ProcessContext } from "../process-context.ts";
 
 /** The arguments of a command as yargs split them. */
 export type SplitArguments = Readonly<Record<string, unknown>>;

@@ -4,13 +4,13 @@
  */
 import { join } from "node:path";
 
-import type { DroppedEntries } from "../../restore/dropped-entries.js";
-import type { LogExtent, NamedLogExtent } from "../../restore/log-extents.js";
-import type { Recovered } from "../../restore/recover.js";
-import type { Comparison, NodeReport } from "../../restore/surviving-nodes.js";
-import { counted } from "../../service/explain/types.js";
-import { badEntryPage, badEntryText } from "../../storage/entry-error.js";
-import type { BadEntry } from "../../storage/entry-error.js";
+import type { DroppedEntries } from "../../restore/dropped-entries.ts";
+import type { LogExtent, NamedLogExtent } from "../../restore/log-extents.ts";
+import type { Recovered } from "../../restore/recover.ts";
+import type { Comparison, NodeReport } from "../../restore/surviving-nodes.ts";
+import { counted } from "../../service/explain/types.ts";
+import { badEntryPage, badEntryText } from "../../storage/entry-error.ts";
+import type { BadEntry } from "../../storage/entry-error.ts";
 
 /** Maximum number of named logs that get a line of their own. */
 const shownLogsMax = 20;

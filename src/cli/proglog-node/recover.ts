@@ -12,30 +12,30 @@ import { join, resolve } from "node:path";
 
 import type { Argv } from "yargs";
 
-import { preservingOwner } from "../../agent/file-ownership.js";
-import { whyNotBefore } from "../../restore/dropped-entries.js";
-import { recover } from "../../restore/recover.js";
-import type { Recovered } from "../../restore/recover.js";
-import { nodeOptions } from "../../agent/options/options.js";
-import { UsageError } from "../../common/usage-error.js";
-import { StartError } from "../../agent/start-error.js";
-import { systemRandom } from "../../common/system.js";
+import { preservingOwner } from "../../agent/file-ownership.ts";
+import { whyNotBefore } from "../../restore/dropped-entries.ts";
+import { recover } from "../../restore/recover.ts";
+import type { Recovered } from "../../restore/recover.ts";
+import { nodeOptions } from "../../agent/options/options.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import { StartError } from "../../agent/start-error.ts";
+import { systemRandom } from "../../common/system.ts";
 import {
   compare,
   isFurther,
   nodeReportOf,
   parseNodeReports,
-} from "../../restore/surviving-nodes.js";
-import type { NodeReport } from "../../restore/surviving-nodes.js";
-import { LevelDbCheckpointStore } from "../../storage/checkpoint/leveldb-checkpoint.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import { NodeDisk } from "../../storage/disk/node-disk.js";
-import { inspectDirectory } from "../../storage/inspect/inspect.js";
-import { exitCodes } from "../process-context.js";
-import type { ProcessContext } from "../process-context.js";
-import { integerOf, textsOf } from "../proglog/flags.js";
-import { warnIfRunning } from "./lock-holder.js";
-import type { SplitArguments } from "./node-flags.js";
+} from "../../restore/surviving-nodes.ts";
+import type { NodeReport } from "../../restore/surviving-nodes.ts";
+import { LevelDbCheckpointStore } from "../../storage/checkpoint/leveldb-checkpoint.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import { NodeDisk } from "../../storage/disk/node-disk.ts";
+import { inspectDirectory } from "../../storage/inspect/inspect.ts";
+import { exitCodes } from "../process-context.ts";
+import type { ProcessContext } from "../process-context.ts";
+import { integerOf, textsOf } from "../proglog/flags.ts";
+import { warnIfRunning } from "./lock-holder.ts";
+import type { SplitArguments } from "./node-flags.ts";
 import {
   backupLines,
   badEntryLines,
@@ -43,7 +43,7 @@ import {
   droppedLines,
   nodeReportLines,
   verdictLines,
-} from "./recover-lines.js";
+} from "./recover-lines.ts";
 
 export interface RecoverOptions {
   readonly dataDirs: readonly string[];

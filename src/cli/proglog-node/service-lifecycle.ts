@@ -5,16 +5,16 @@
  * ends within the shutdown timeout, plus a moment to write its last output. It exits with 0 only if
  * it was asked to stop.
  */
-import { sleep } from "../../common/clock.js";
-import type { LogLevel, Logger, ProcessLogger } from "../../observability/logger.js";
-import { createLogger, readableFormat } from "../../observability/process-logger.js";
-import { exitCodes } from "../process-context.js";
-import type { ProcessContext } from "../process-context.js";
-import { messageOf } from "../usage.js";
-import { adaptGcToHeap, collectBuffers, configureGc, keepNextTickOptimized } from "./gc-tuning.js";
-import { escapeKeepingColor } from "../terminal-text.js";
-import { LogOutput } from "./log-output.js";
-import type { StopRequest } from "./stop-request.js";
+import { sleep } from "../../common/clock.ts";
+import type { LogLevel, Logger, ProcessLogger } from "../../observability/logger.ts";
+import { createLogger, readableFormat } from "../../observability/process-logger.ts";
+import { exitCodes } from "../process-context.ts";
+import type { ProcessContext } from "../process-context.ts";
+import { messageOf } from "../usage.ts";
+import { adaptGcToHeap, collectBuffers, configureGc, keepNextTickOptimized } from "./gc-tuning.ts";
+import { escapeKeepingColor } from "../terminal-text.ts";
+import { LogOutput } from "./log-output.ts";
+import type { StopRequest } from "./stop-request.ts";
 
 /** How long an exiting process waits for its last log lines to be written. */
 const lastLinesMs = 1000;

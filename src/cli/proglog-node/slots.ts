@@ -4,12 +4,12 @@
  */
 import { join, resolve } from "node:path";
 
-import { environmentNameOf } from "../../agent/options/options.js";
-import { openVolume } from "../../agent/slots/start.js";
-import type { Slot } from "../../agent/slots/volume.js";
-import { UsageError } from "../../common/usage-error.js";
-import { exitCodes } from "../process-context.js";
-import type { ProcessContext } from "../process-context.js";
+import { environmentNameOf } from "../../agent/options/options.ts";
+import { openVolume } from "../../agent/slots/start.ts";
+import type { Slot } from "../../agent/slots/volume.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import { exitCodes } from "../process-context.ts";
+import type { ProcessContext } from "../process-context.ts";
 
 export async function listSlots(
   flag: string | undefined,

@@ -6,15 +6,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
-import { preservingOwner } from "../../agent/file-ownership.js";
-import type { ResolvedOptions } from "../../agent/options/option-sources.js";
-import type { NodeOptions } from "../../agent/options/options.js";
-import type { RunningNode } from "../../agent/running-node.js";
-import { present } from "../../common/assert.js";
-import type { Logger } from "../../observability/logger.js";
-import type { ProcessContext } from "../process-context.js";
-import { runService } from "./service-lifecycle.js";
-import type { Started } from "./service-lifecycle.js";
+import { preservingOwner } from "../../agent/file-ownership.ts";
+import type { ResolvedOptions } from "../../agent/options/option-sources.ts";
+import type { NodeOptions } from "../../agent/options/options.ts";
+import type { RunningNode } from "../../agent/running-node.ts";
+import { present } from "../../common/assert.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { ProcessContext } from "../process-context.ts";
+import { runService } from "./service-lifecycle.ts";
+import type { Started } from "./service-lifecycle.ts";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
 export async function start(resolved: ResolvedOptions, context: ProcessContext): Promise<number> {
@@ -65,7 +65,7 @@ async function startWithSlots(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<Started> {
-  const { startInSlot } = await import("../../agent/slots/start.js");
+  const { startInSlot } = await import("../../agent/slots/start.ts");
   const host = await startInSlot(options, logger, signal);
   return {
     fields: asService(present(host.node, "a host that has started has a node")).fields,

@@ -5,8 +5,8 @@
 
 import { isatty } from "node:tty";
 
-import type { Clock } from "../../common/clock.js";
-import { systemClock } from "../../common/system.js";
+import type { Clock } from "../../common/clock.ts";
+import { systemClock } from "../../common/system.ts";
 
 /**
  * The same signal counts once within this time. A Ctrl-C reaches the whole process group, and

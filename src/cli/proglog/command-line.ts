@@ -8,30 +8,30 @@
 import yargs from "yargs";
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../common/usage-error.js";
-import type { Client } from "../../client/client.js";
+import { UsageError } from "../../common/usage-error.ts";
+import type { Client } from "../../client/client.ts";
 import {
   foreignClusterWarning,
   movedWarning,
   waitWarning,
-} from "../../client/core/cluster-rules.js";
-import { withState } from "../../common/traceparent.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
+} from "../../client/core/cluster-rules.ts";
+import { withState } from "../../common/traceparent.ts";
+import type { SplitArguments } from "../proglog-node/node-flags.ts";
 import {
   refuseHelpValues,
   unmark,
   usageMessage,
   withPathsMarked,
   withPemJoined,
-} from "../usage.js";
-import type { Session, RunCommand, ProglogCommand } from "./command.js";
-import { proglogCommands } from "./commands.js";
-import { errorLineOf } from "./error-line.js";
-import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
-import { addConnectionFlags, connectionOf, globalGroup, logAdvice, textsOf } from "./flags.js";
-import type { Connection } from "./flags.js";
-import { Output } from "./output.js";
-import type { ProglogContext } from "./process-context.js";
+} from "../usage.ts";
+import type { Session, RunCommand, ProglogCommand } from "./command.ts";
+import { proglogCommands } from "./commands.ts";
+import { errorLineOf } from "./error-line.ts";
+import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.ts";
+import { addConnectionFlags, connectionOf, globalGroup, logAdvice, textsOf } from "./flags.ts";
+import type { Connection } from "./flags.ts";
+import { Output } from "./output.ts";
+import type { ProglogContext } from "./process-context.ts";
 
 const columns = 80;
 

@@ -5,13 +5,13 @@
  */
 import type { Argv } from "yargs";
 
-import type { Client } from "../../client/client.js";
-import type { SecretOptions } from "../../client/grpc/secrets.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { Output } from "./output.js";
-import type { ProglogContext } from "./process-context.js";
+import type { Client } from "../../client/client.ts";
+import type { SecretOptions } from "../../client/grpc/secrets.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { SplitArguments } from "../proglog-node/node-flags.ts";
+import type { Output } from "./output.ts";
+import type { ProglogContext } from "./process-context.ts";
 
 /** The client, the flags and the output of a command. */
 export interface Session {

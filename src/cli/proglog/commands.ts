@@ -3,24 +3,24 @@
  *
  * To add one, write a module for it and add a row here.
  */
-import { applyCommand, describeCommand } from "./apply/commands.js";
-import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
-import { bucketCommand } from "./bucket/bucket-flags.js";
-import type { ProglogCommand } from "./command.js";
-import { cursorsCommand } from "./cursors/cursors.js";
-import { groupsCommand } from "./kafka/groups.js";
-import { logsCommand } from "./logs.js";
-import { membersCommand } from "./members/members.js";
-import { transferLeaderCommand } from "./members/transfer-leader.js";
-import { queuesCommand } from "./queues/queues.js";
-import { benchCommand } from "./records/bench.js";
-import { consumeCommand } from "./records/consume.js";
-import { eraseCommand, erasuresCommand } from "./cleaning/erase.js";
-import { keysCommand } from "./keys/keys.js";
-import { produceCommand } from "./records/produce.js";
-import { schedulesCommand } from "./queues/schedules.js";
-import { statusCommand } from "./status.js";
-import { topicsCommand } from "./kafka/topics.js";
+import { applyCommand, describeCommand } from "./apply/commands.ts";
+import { backupCommand, restoreCommand } from "./backup/backup-flags.ts";
+import { bucketCommand } from "./bucket/bucket-flags.ts";
+import type { ProglogCommand } from "./command.ts";
+import { cursorsCommand } from "./cursors/cursors.ts";
+import { groupsCommand } from "./kafka/groups.ts";
+import { logsCommand } from "./logs.ts";
+import { membersCommand } from "./members/members.ts";
+import { transferLeaderCommand } from "./members/transfer-leader.ts";
+import { queuesCommand } from "./queues/queues.ts";
+import { benchCommand } from "./records/bench.ts";
+import { consumeCommand } from "./records/consume.ts";
+import { eraseCommand, erasuresCommand } from "./cleaning/erase.ts";
+import { keysCommand } from "./keys/keys.ts";
+import { produceCommand } from "./records/produce.ts";
+import { schedulesCommand } from "./queues/schedules.ts";
+import { statusCommand } from "./status.ts";
+import { topicsCommand } from "./kafka/topics.ts";
 
 export const proglogCommands: readonly ProglogCommand[] = [
   produceCommand,

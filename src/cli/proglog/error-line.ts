@@ -3,9 +3,9 @@
  *
  * The line never has a stack trace.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import { messageOf } from "../usage.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import { messageOf } from "../usage.ts";
 
 const noMajority =
   "A majority of the voters must be running and connected; see proglog status --explain.";

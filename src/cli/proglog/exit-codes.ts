@@ -3,8 +3,8 @@
  *
  * A test checks that docs/reference/cli.md has the same table.
  */
-import { UsageError } from "../../common/usage-error.js";
-import { ProglogError } from "../../common/errors.js";
+import { UsageError } from "../../common/usage-error.ts";
+import { ProglogError } from "../../common/errors.ts";
 
 export const exitCodes = {
   done: 0,

@@ -6,13 +6,13 @@
  */
 import type { Argv } from "yargs";
 
-import { formatDuration, parseDuration } from "../../common/text/duration.js";
-import { UsageError } from "../../common/usage-error.js";
-import { isToken } from "../../client/core/token.js";
-import type { SecretOptions } from "../../client/grpc/secrets.js";
-import { formatValue } from "../../common/format-value.js";
-import { isAddress } from "../../wire/addresses.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
+import { formatDuration, parseDuration } from "../../common/text/duration.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import { isToken } from "../../client/core/token.ts";
+import type { SecretOptions } from "../../client/grpc/secrets.ts";
+import { formatValue } from "../../common/format-value.ts";
+import { isAddress } from "../../wire/addresses.ts";
+import type { SplitArguments } from "../proglog-node/node-flags.ts";
 
 /** A flag with one value. */
 export const textFlag = { string: true, nargs: 1 } as const;

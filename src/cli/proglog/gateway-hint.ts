@@ -7,9 +7,9 @@ import { get as getPlain } from "node:http";
 import { get as getSecure } from "node:https";
 import type { IncomingMessage } from "node:http";
 
-import { parseStatus } from "../../common/api/cluster-status.js";
-import type { Clock } from "../../common/clock.js";
-import type { Secrets } from "../../wire/credentials.js";
+import { parseStatus } from "../../common/api/cluster-status.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Secrets } from "../../wire/credentials.ts";
 
 const waitMs = 2000;
 const answerBytesMax = 1024 * 1024;

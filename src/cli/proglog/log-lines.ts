@@ -2,13 +2,13 @@
  * How `proglog logs` and `proglog topics` show logs and their settings.
  * A number of records says so if it is only an upper limit.
  */
-import { formatDuration } from "../../common/text/duration.js";
-import { formatBytes } from "../../agent/options/option-kinds.js";
-import { partitionOf, topicOf } from "../../common/api/log-description.js";
-import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
-import { atMost } from "../../common/api/record-count.js";
-import { removalDefaults } from "../../common/api/cleaning/removal.js";
-import { tableLines } from "./table.js";
+import { formatDuration } from "../../common/text/duration.ts";
+import { formatBytes } from "../../agent/options/option-kinds.ts";
+import { partitionOf, topicOf } from "../../common/api/log-description.ts";
+import type { LogDescription, LogSettings } from "../../common/api/log-description.ts";
+import { atMost } from "../../common/api/record-count.ts";
+import { removalDefaults } from "../../common/api/cleaning/removal.ts";
+import { tableLines } from "./table.ts";
 
 export function isPartition({ name }: LogDescription): boolean {
   return topicOf(name) !== name;

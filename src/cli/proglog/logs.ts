@@ -6,20 +6,20 @@
  */
 import type { Argv } from "yargs";
 
-import { readValue } from "../../agent/options/option-kinds.js";
-import { optionTable } from "../../agent/options/option-table.js";
-import { logSettings, pickSettings, settingNames, spelled } from "../../common/api/log-settings.js";
-import type { SettingName } from "../../common/api/log-settings.js";
-import { UsageError } from "../../common/usage-error.js";
-import type { Client } from "../../client/client.js";
-import type { CallOptions as AdminOptions } from "../../client/core/calls.js";
-import { topicOf } from "../../common/api/log-description.js";
-import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
-import { ProglogError } from "../../common/errors.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand, Session } from "./command.js";
-import { exitCodes } from "./exit-codes.js";
-import { isOn, textFlag, textOf } from "./flags.js";
+import { readValue } from "../../agent/options/option-kinds.ts";
+import { optionTable } from "../../agent/options/option-table.ts";
+import { logSettings, pickSettings, settingNames, spelled } from "../../common/api/log-settings.ts";
+import type { SettingName } from "../../common/api/log-settings.ts";
+import { UsageError } from "../../common/usage-error.ts";
+import type { Client } from "../../client/client.ts";
+import type { CallOptions as AdminOptions } from "../../client/core/calls.ts";
+import { topicOf } from "../../common/api/log-description.ts";
+import type { LogDescription, LogSettings } from "../../common/api/log-description.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { SplitArguments } from "../proglog-node/node-flags.ts";
+import type { ProglogCommand, RunCommand, Session } from "./command.ts";
+import { exitCodes } from "./exit-codes.ts";
+import { isOn, textFlag, textOf } from "./flags.ts";
 import {
   isPartition,
   localText,
@@ -27,11 +27,11 @@ import {
   oneLogLines,
   removalRows,
   retentionText,
-} from "./log-lines.js";
-import { Progress } from "./progress.js";
-import { acceptDamage } from "./records/accept-damage.js";
-import { partitionCounts } from "./kafka/partition-notes.js";
-import { waitingFor } from "./wait-notices.js";
+} from "./log-lines.ts";
+import { Progress } from "./progress.ts";
+import { acceptDamage } from "./records/accept-damage.ts";
+import { partitionCounts } from "./kafka/partition-notes.ts";
+import { waitingFor } from "./wait-notices.ts";
 
 const actions = ["list", "show", "create", "set", "compact", "accept-damage", "delete"] as const;
 const actionWords = "list, show, create, set, compact, accept-damage or delete";
@@ -250,8 +250,8 @@ interface Changed {
 async function create(name: string, given: LogSettings, session: Session): Promise<Changed> {
   const { client, timeoutMs, stopping: signal } = session;
   // Loading the client's code at the start would slow down the help.
-  const { calls } = (await import("../../client/core/log-base.js")).partsOf(client);
-  const { logDifference } = await import("../../client/core/apply/differences.js");
+  const { calls } = (await import("../../client/core/log-base.ts")).partsOf(client);
+  const { logDifference } = await import("../../client/core/apply/differences.ts");
   const settings = pickSettings(given);
   const { log, isNew } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
     calls.ask("putLog", { log: name, settings, ifNew: true }, limits),

@@ -8,7 +8,7 @@
  */
 import type { Writable } from "node:stream";
 
-import type { Clock, Timer } from "../../common/clock.js";
+import type { Clock, Timer } from "../../common/clock.ts";
 
 const gatheredBytesMax = 64 * 1024;
 /** How long one write may take once the command has been asked to stop. */

@@ -4,12 +4,12 @@
  */
 import type { Readable } from "node:stream";
 
-import type { Client } from "../../client/client.js";
-import type { ClientOptions } from "../../client/grpc/options.js";
-import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
-import type { StopRequest } from "../proglog-node/stop-request.js";
-import type { StandardOutput } from "../standard-output.js";
+import type { Client } from "../../client/client.ts";
+import type { ClientOptions } from "../../client/grpc/options.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Random } from "../../common/random.ts";
+import type { StopRequest } from "../proglog-node/stop-request.ts";
+import type { StandardOutput } from "../standard-output.ts";
 
 export interface ProglogContext extends StandardOutput {
   readonly env: Readonly<Record<string, string | undefined>>;

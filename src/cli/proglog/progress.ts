@@ -2,9 +2,9 @@
  * Shows the progress of a long command in one line on the terminal, and clears the line at the end.
  * Nothing is written if standard error isn't a terminal.
  */
-import type { Timer } from "../../common/clock.js";
-import { clearLine } from "../terminal-text.js";
-import type { ProglogContext } from "./process-context.js";
+import type { Timer } from "../../common/clock.ts";
+import { clearLine } from "../terminal-text.ts";
+import type { ProglogContext } from "./process-context.ts";
 
 /** Commands that take less than this show no progress. */
 const patienceMs = 1000;

@@ -5,17 +5,17 @@
  */
 import type { Argv } from "yargs";
 
-import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
-import type { BucketStatus, MemberStatus, NamedMember } from "../../common/api/cluster-status.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { memberLabel } from "../../common/api/member-label.js";
-import { atMost } from "../../common/api/record-count.js";
-import { counted, countedEntries, timeText } from "../../service/explain/types.js";
-import type { Session, ProglogCommand } from "./command.js";
-import { exitCodes } from "./exit-codes.js";
-import { isOn } from "./flags.js";
-import { escapeLine } from "./queues/lines.js";
-import { memberLines } from "./members/member-lines.js";
+import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.ts";
+import type { BucketStatus, MemberStatus, NamedMember } from "../../common/api/cluster-status.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { memberLabel } from "../../common/api/member-label.ts";
+import { atMost } from "../../common/api/record-count.ts";
+import { counted, countedEntries, timeText } from "../../service/explain/types.ts";
+import type { Session, ProglogCommand } from "./command.ts";
+import { exitCodes } from "./exit-codes.ts";
+import { isOn } from "./flags.ts";
+import { escapeLine } from "./queues/lines.ts";
+import { memberLines } from "./members/member-lines.ts";
 
 /** How long the status waits for the list of logs, and an explanation for that of members. */
 const listMsMax = 2000;

@@ -3,8 +3,8 @@
  *
  * Anything else is refused, never guessed: `01/02/2026` could be in January or in February.
  */
-import { parseDuration } from "../../common/text/duration.js";
-import { parseTimestamp } from "../../common/api/time-text.js";
+import { parseDuration } from "../../common/text/duration.ts";
+import { parseTimestamp } from "../../common/api/time-text.ts";
 
 /** What `parseTime` takes, for help and errors. */
 export const timeForms =

@@ -2,11 +2,11 @@
  * Says what a command waits for while it makes no progress, even without a terminal. It's for the
  * waits that `--timeout` doesn't end. A line isn't repeated, because such a wait may last for days.
  */
-import type { Finding } from "../../common/api/cluster-status.js";
-import { sleep } from "../../common/clock.js";
-import type { Session } from "./command.js";
-import type { Progress } from "./progress.js";
-import { escapeLine } from "./queues/lines.js";
+import type { Finding } from "../../common/api/cluster-status.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Session } from "./command.ts";
+import type { Progress } from "./progress.ts";
+import { escapeLine } from "./queues/lines.ts";
 
 const lookMs = 5000;
 

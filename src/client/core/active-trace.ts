@@ -4,9 +4,9 @@
  * Clients don't depend on OpenTelemetry. If the program uses OpenTelemetry, `@opentelemetry/api`
  * has registered itself under a global symbol.
  */
-import { callSafely, printFirstError } from "../../common/callbacks.js";
-import { ProglogError } from "../../common/errors.js";
-import { formatTraceparent, parseTraceparent, tracesMax } from "../../common/traceparent.js";
+import { callSafely, printFirstError } from "../../common/callbacks.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { formatTraceparent, parseTraceparent, tracesMax } from "../../common/traceparent.ts";
 
 /** The trace of all calls, or a function that returns the trace of the current call. */
 export type TraceOption = string | (() => string | undefined);

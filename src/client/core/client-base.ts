@@ -2,26 +2,26 @@
  * What both clients have: their logs, atomic appends, transactions and the calls about the cluster.
  * A client is also its default log.
  */
-import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues/queues.js";
-import type { AtomicReceipt } from "../../common/api/transactions/atomic.js";
-import { applySpec } from "./apply/apply.js";
-import type { ApplyOptions, ClusterSpec, SpecChange } from "./apply/spec.js";
-import type { CallOptions, Calls } from "./calls.js";
-import { ClusterAdmin } from "./cluster-admin.js";
-import type { ListCursorsOptions } from "./log-base.js";
-import { defaultLogName, LogLookup } from "./log-lookup.js";
-import { Log } from "./log.js";
-import type { LogWire } from "./log.js";
-import { Logs } from "./logs.js";
-import type * as logs from "./logs.js";
-import { queuesOf } from "./queues/queue.js";
-import { AtomicProducer } from "./transactions/atomic/atomic-producer.js";
-import type { AtomicWire, BaseAtomicOptions } from "./transactions/atomic/atomic-producer.js";
-import type { AtomicParts, BatchLog } from "./transactions/atomic/parts.js";
-import type { BaseTransactionOptions, Transaction } from "./transactions/transaction.js";
-import { Transactions } from "./transactions/transactions.js";
-import type { Kinds, TypedView } from "./typed/typed-log.js";
+import type { CursorDescription, LogDescription } from "../../common/api/log-description.ts";
+import type { QueueStatus } from "../../common/api/queues/queues.ts";
+import type { AtomicReceipt } from "../../common/api/transactions/atomic.ts";
+import { applySpec } from "./apply/apply.ts";
+import type { ApplyOptions, ClusterSpec, SpecChange } from "./apply/spec.ts";
+import type { CallOptions, Calls } from "./calls.ts";
+import { ClusterAdmin } from "./cluster-admin.ts";
+import type { ListCursorsOptions } from "./log-base.ts";
+import { defaultLogName, LogLookup } from "./log-lookup.ts";
+import { Log } from "./log.ts";
+import type { LogWire } from "./log.ts";
+import { Logs } from "./logs.ts";
+import type * as logs from "./logs.ts";
+import { queuesOf } from "./queues/queue.ts";
+import { AtomicProducer } from "./transactions/atomic/atomic-producer.ts";
+import type { AtomicWire, BaseAtomicOptions } from "./transactions/atomic/atomic-producer.ts";
+import type { AtomicParts, BatchLog } from "./transactions/atomic/parts.ts";
+import type { BaseTransactionOptions, Transaction } from "./transactions/transaction.ts";
+import { Transactions } from "./transactions/transactions.ts";
+import type { Kinds, TypedView } from "./typed/typed-log.ts";
 
 /** What a transport adds to a client. */
 export interface ClientWire<K extends Kinds, Named> {

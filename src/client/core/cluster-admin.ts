@@ -3,15 +3,15 @@
  *
  * The leader decides whether a change is safe. Only addresses are checked here.
  */
-import type { AddedMember } from "../../common/api/cluster-change.js";
-import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
-import type { DamageReport } from "../../common/api/damage.js";
-import type { In, Out } from "../../common/api/operations.js";
-import { ProglogError } from "../../common/errors.js";
-import { formatValue } from "../../common/format-value.js";
-import type { CallOptions, Calls, ClientName } from "./calls.js";
-import { acceptDamage } from "./damage.js";
-import type { AcceptDamageOptions } from "./damage.js";
+import type { AddedMember } from "../../common/api/cluster-change.ts";
+import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.ts";
+import type { DamageReport } from "../../common/api/damage.ts";
+import type { In, Out } from "../../common/api/operations.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { formatValue } from "../../common/format-value.ts";
+import type { CallOptions, Calls, ClientName } from "./calls.ts";
+import { acceptDamage } from "./damage.ts";
+import type { AcceptDamageOptions } from "./damage.ts";
 
 /** A member of the cluster, in the list that a node returned. */
 export interface ServerInfo {

@@ -9,15 +9,15 @@
  * Invariants: only a vote changes the id. After a clear vote, nothing is asked until another id
  * shows up. A timer runs between votes only while the client waits to leave a replaced cluster.
  */
-import { linkedAbort, withTimeout } from "../../common/abort.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { withoutUrlSecrets } from "../../common/text/secret-text.js";
-import { mayHideRecovery, movedWarning, unlessReplaced, verdictOf } from "./cluster-rules.js";
-import type { Ballot, CastBallot, KnownCluster, Verdict } from "./cluster-rules.js";
-import type { Deadline } from "./retries.js";
-import { lateToken } from "./token.js";
-import type { TokenSource } from "./token.js";
+import { linkedAbort, withTimeout } from "../../common/abort.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { withoutUrlSecrets } from "../../common/text/secret-text.ts";
+import { mayHideRecovery, movedWarning, unlessReplaced, verdictOf } from "./cluster-rules.ts";
+import type { Ballot, CastBallot, KnownCluster, Verdict } from "./cluster-rules.ts";
+import type { Deadline } from "./retries.ts";
+import { lateToken } from "./token.ts";
+import type { TokenSource } from "./token.ts";
 
 export interface ChoiceParts<Answer extends Ballot> {
   readonly clock: Clock;

@@ -5,8 +5,8 @@
  * Invariants: the winner is the cluster in use, or one that a named server belongs to. It's never a
  * cluster that a recovery has replaced with one that the client has used.
  */
-import { ProglogError } from "../../common/errors.js";
-import { withoutUrlSecrets } from "../../common/text/secret-text.js";
+import { ProglogError } from "../../common/errors.ts";
+import { withoutUrlSecrets } from "../../common/text/secret-text.ts";
 
 /** The start of the warning about a foreign cluster at an address learned from the cluster. */
 export const foreignClusterWarning = "Another cluster answers at a member's address";

@@ -2,10 +2,10 @@
  * Implements `acceptDamage()`: asks the leader to search a log for lost records, and polls until
  * it's done. Polling is continuous, because the leader stops a search that nobody polls.
  */
-import type { DamageReport } from "../../common/api/damage.js";
-import { ProglogError } from "../../common/errors.js";
-import type { CallOptions, Calls } from "./calls.js";
-import { refuseUndefined } from "./options/undefined-options.js";
+import type { DamageReport } from "../../common/api/damage.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { CallOptions, Calls } from "./calls.ts";
+import { refuseUndefined } from "./options/undefined-options.ts";
 
 /** The options of `client.cluster.acceptDamage`. `timeoutMs` applies to each request. */
 export interface AcceptDamageOptions extends CallOptions {

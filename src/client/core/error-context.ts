@@ -7,8 +7,8 @@
  * - A field that an error already has keeps its value.
  * - The program's own errors pass unchanged. So never pass what one of its callbacks has thrown.
  */
-import { ProglogError } from "../../common/errors.js";
-import { closedText } from "./errors.js";
+import { ProglogError } from "../../common/errors.ts";
+import { closedText } from "./errors.ts";
 
 /** The fields `job` and `offset` have other meanings in some errors, so they aren't used here. */
 export interface Context {

@@ -3,9 +3,9 @@
  *
  * Invariant: the `outcome` of an error is true for the whole call, not only for its last step.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode, Outcome } from "../../common/errors.js";
-import { withoutUrlSecrets } from "../../common/text/secret-text.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode, Outcome } from "../../common/errors.ts";
+import { withoutUrlSecrets } from "../../common/text/secret-text.ts";
 
 export function invalid(detail: string, cause?: unknown): ProglogError {
   return new ProglogError("invalid-request", detail, { cause });

@@ -4,23 +4,23 @@
  * All logs of a client share its servers and its limits. Each log has its own producers, so a slow
  * append to one log doesn't delay the others.
  */
-import type { BatchReceipt } from "./appends/append-call.js";
-import type { AnyAppender } from "./appends/appender.js";
-import { CallTracker } from "./appends/call-tracker.js";
-import type { TrackerRole } from "./appends/call-tracker.js";
-import type { ReadyOptions, Workload } from "./appends/workload.js";
-import { closedError } from "./errors.js";
-import { LogBase } from "./log-base.js";
-import type { RecordTransport } from "./log-base.js";
-import type { LogLookup } from "./log-lookup.js";
-import { isResend } from "./options/append-options.js";
-import type { AfterStep, InternalAppendOptions } from "./options/append-options.js";
-import { noOptions } from "./options/known-options.js";
-import { inputOf } from "./options/record-input.js";
-import type { RecordInput, RecordValue } from "./options/record-input.js";
-import { IdleProducers, waitsForCopies } from "./producer-pool.js";
-import { heldJobOf } from "./queues/job.js";
-import type { Kinds } from "./typed/typed-log.js";
+import type { BatchReceipt } from "./appends/append-call.ts";
+import type { AnyAppender } from "./appends/appender.ts";
+import { CallTracker } from "./appends/call-tracker.ts";
+import type { TrackerRole } from "./appends/call-tracker.ts";
+import type { ReadyOptions, Workload } from "./appends/workload.ts";
+import { closedError } from "./errors.ts";
+import { LogBase } from "./log-base.ts";
+import type { RecordTransport } from "./log-base.ts";
+import type { LogLookup } from "./log-lookup.ts";
+import { isResend } from "./options/append-options.ts";
+import type { AfterStep, InternalAppendOptions } from "./options/append-options.ts";
+import { noOptions } from "./options/known-options.ts";
+import { inputOf } from "./options/record-input.ts";
+import type { RecordInput, RecordValue } from "./options/record-input.ts";
+import { IdleProducers, waitsForCopies } from "./producer-pool.ts";
+import { heldJobOf } from "./queues/job.ts";
+import type { Kinds } from "./typed/typed-log.ts";
 
 /** The pools of producers for appends that aren't kept in order. */
 type Pool =

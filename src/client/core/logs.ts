@@ -7,26 +7,26 @@
  * Only recently opened logs are kept alive here. Any other lives while its lookup is reachable:
  * from the program's objects, from a pending call, or through `LogLookup.retain`.
  */
-import { topicOf } from "../../common/api/log-description.js";
+import { topicOf } from "../../common/api/log-description.ts";
 import type {
   CursorDescription,
   LogDescription,
   LogSettings,
-} from "../../common/api/log-description.js";
-import { pickSettings, settingNames, wrongSetting } from "../../common/api/log-settings.js";
-import type { CursorsPage } from "../../common/api/operations.js";
-import { millisecondsHint } from "../../common/text/duration.js";
-import type { CallOptions, Calls } from "./calls.js";
-import { beforeChange, invalid } from "./errors.js";
-import type { ListCursorsOptions } from "./log-base.js";
-import { LogLookup } from "./log-lookup.js";
-import { refuseUnknownOptions } from "./options/known-options.js";
-import { TypedView } from "./typed/typed-log.js";
-import type { Kinds, PlainLog } from "./typed/typed-log.js";
-import { Values } from "./typed/values.js";
-import type { StandardSchema } from "./typed/values.js";
-import { refuseUndefined } from "./options/undefined-options.js";
-import { WeakValues } from "./weak-values.js";
+} from "../../common/api/log-description.ts";
+import { pickSettings, settingNames, wrongSetting } from "../../common/api/log-settings.ts";
+import type { CursorsPage } from "../../common/api/operations.ts";
+import { millisecondsHint } from "../../common/text/duration.ts";
+import type { CallOptions, Calls } from "./calls.ts";
+import { beforeChange, invalid } from "./errors.ts";
+import type { ListCursorsOptions } from "./log-base.ts";
+import { LogLookup } from "./log-lookup.ts";
+import { refuseUnknownOptions } from "./options/known-options.ts";
+import { TypedView } from "./typed/typed-log.ts";
+import type { Kinds, PlainLog } from "./typed/typed-log.ts";
+import { Values } from "./typed/values.ts";
+import type { StandardSchema } from "./typed/values.ts";
+import { refuseUndefined } from "./options/undefined-options.ts";
+import { WeakValues } from "./weak-values.ts";
 
 /** Options of `client.log()`. */
 export interface LogOptions {

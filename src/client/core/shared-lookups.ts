@@ -4,9 +4,9 @@
  * Invariant: a caller gets the answer to a request that was sent after its call. So sharing never
  * makes an answer stale.
  */
-import { unlessAborted } from "../../common/abort.js";
-import { Semaphore } from "../../common/semaphore.js";
-import type { Deadline } from "./retries.js";
+import { unlessAborted } from "../../common/abort.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import type { Deadline } from "./retries.ts";
 
 /** One request, and the callers that wait for it. */
 interface Round {

@@ -7,11 +7,11 @@
  *
  * Invariant: however many calls are refused with one token, the function is asked only once.
  */
-import { unlessAborted, withTimeout } from "../../common/abort.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { ProglogErrorOptions } from "../../common/errors.js";
-import { closedError, hasCode } from "./errors.js";
+import { unlessAborted, withTimeout } from "../../common/abort.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { ProglogErrorOptions } from "../../common/errors.ts";
+import { closedError, hasCode } from "./errors.ts";
 
 const form = "1 to 8192 ASCII characters without spaces";
 /** The timeout of the token function. After it, the next try calls the function again. */

@@ -2,7 +2,7 @@
  * Warns once if a client has never reached a server. Its calls keep retrying until their timeouts,
  * so a program with a wrong address would otherwise be silent for half a minute.
  */
-import type { Clock } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.ts";
 
 /**
  * The time from the first failure to the warning. It passes in steps, so the time in which a

@@ -2,9 +2,9 @@
  * Limits how long a consumer without `follow` waits for its next record, or for a node to confirm
  * that the log has no more.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { silent, withCause } from "./errors.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { silent, withCause } from "./errors.ts";
 
 /** Warn after this many refusals. Before that, another server may still have capacity. */
 const refusalsMax = 5;

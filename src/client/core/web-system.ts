@@ -3,8 +3,8 @@
  * globals that all of these platforms have. The dashboard imports it, the HTTP client for the
  * default `clock` and `random`, and typed logs for the time that a schema sees.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Random } from "../../common/random.ts";
 
 // Only this file and common/system.ts, its equivalent for Node.js, may break these lint rules.
 /* eslint-disable no-restricted-globals -- uses the real clock */

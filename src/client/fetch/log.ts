@@ -2,25 +2,25 @@
  * Connects one log of an HTTP client to its requests. core/log.ts has the methods that programs
  * call.
  */
-import type { Workload } from "../core/appends/workload.js";
-import { RangeReader } from "../core/consumers/range-reader.js";
-import type { CursorLoop } from "../core/cursors/cursor-loop.js";
-import type { KeyStream } from "../core/keys/key-stream.js";
-import type { Range } from "../core/log-base.js";
-import type { LogLookup } from "../core/log-lookup.js";
-import { Log } from "../core/log.js";
-import type { LogWire } from "../core/log.js";
-import type { RecordInput } from "../core/options/record-input.js";
-import type { SharedBuffer } from "../core/shared-buffer.js";
-import type { TypedView } from "../core/typed/typed-log.js";
-import { producerOf } from "./appends.js";
-import type * as appends from "./appends.js";
-import { logPath } from "./bindings.js";
-import { readKey } from "./keys/reads.js";
-import { HttpReads } from "./reads.js";
-import { detached, HttpCursorRecord } from "./record.js";
-import type { HttpConsumedRecord } from "./record.js";
-import type { FetchTransport } from "./transport.js";
+import type { Workload } from "../core/appends/workload.ts";
+import { RangeReader } from "../core/consumers/range-reader.ts";
+import type { CursorLoop } from "../core/cursors/cursor-loop.ts";
+import type { KeyStream } from "../core/keys/key-stream.ts";
+import type { Range } from "../core/log-base.ts";
+import type { LogLookup } from "../core/log-lookup.ts";
+import { Log } from "../core/log.ts";
+import type { LogWire } from "../core/log.ts";
+import type { RecordInput } from "../core/options/record-input.ts";
+import type { SharedBuffer } from "../core/shared-buffer.ts";
+import type { TypedView } from "../core/typed/typed-log.ts";
+import { producerOf } from "./appends.ts";
+import type * as appends from "./appends.ts";
+import { logPath } from "./bindings.ts";
+import { readKey } from "./keys/reads.ts";
+import { HttpReads } from "./reads.ts";
+import { detached, HttpCursorRecord } from "./record.ts";
+import type { HttpConsumedRecord } from "./record.ts";
+import type { FetchTransport } from "./transport.ts";
 
 type HttpStreamTerms = Omit<appends.HttpProduceOptions, "key" | "expectedOffset">;
 type HttpStreamValue = appends.HttpValue | RecordInput;

@@ -5,32 +5,32 @@
  * A server silently omits removed records. If it breaks off an answer, `fetch` drops the records
  * that have already arrived.
  */
-import type { ProglogError } from "../../common/errors.js";
-import { hiddenFingerprintIn } from "../core/consumers/bookmark.js";
-import type { Fingerprint } from "../core/consumers/bookmark.js";
-import { askMs, isThereAfter } from "../core/consumers/find-record.js";
+import type { ProglogError } from "../../common/errors.ts";
+import { hiddenFingerprintIn } from "../core/consumers/bookmark.ts";
+import type { Fingerprint } from "../core/consumers/bookmark.ts";
+import { askMs, isThereAfter } from "../core/consumers/find-record.ts";
 import type {
   AskLimits,
   OpenStream,
   ReadSource,
   StreamFailure,
-} from "../core/consumers/read-source.js";
-import type { Range } from "../core/log-base.js";
-import type { LogLookup } from "../core/log-lookup.js";
-import type { Consistency, From } from "../core/options/read-options.js";
-import type { Deadline } from "../core/retries.js";
-import { kindOf } from "../core/servers/request-limit.js";
-import { askAny } from "../core/servers/route.js";
-import type { Servers } from "../core/servers/servers.js";
-import { dataPath } from "./bindings.js";
-import { asError } from "./errors.js";
-import { fingerprintOf, lineFormat } from "./lines.js";
-import type { LineBatch } from "./lines.js";
-import { pageStartOf, parseRecord } from "./record.js";
-import type { HttpConsumedRecord } from "./record.js";
-import { HttpStream } from "./stream.js";
-import { toJson } from "./transport.js";
-import type { FetchTransport } from "./transport.js";
+} from "../core/consumers/read-source.ts";
+import type { Range } from "../core/log-base.ts";
+import type { LogLookup } from "../core/log-lookup.ts";
+import type { Consistency, From } from "../core/options/read-options.ts";
+import type { Deadline } from "../core/retries.ts";
+import { kindOf } from "../core/servers/request-limit.ts";
+import { askAny } from "../core/servers/route.ts";
+import type { Servers } from "../core/servers/servers.ts";
+import { dataPath } from "./bindings.ts";
+import { asError } from "./errors.ts";
+import { fingerprintOf, lineFormat } from "./lines.ts";
+import type { LineBatch } from "./lines.ts";
+import { pageStartOf, parseRecord } from "./record.ts";
+import type { HttpConsumedRecord } from "./record.ts";
+import { HttpStream } from "./stream.ts";
+import { toJson } from "./transport.ts";
+import type { FetchTransport } from "./transport.ts";
 
 export class HttpReads implements ReadSource<LineBatch> {
   readonly parts: { servers: Servers; transport: FetchTransport; log: LogLookup };

@@ -5,14 +5,14 @@
  * The stream types have only those methods of a grpc-js call that the client uses. Every unary call
  * ends: with an answer, with an error, by its timeout or by its signal.
  */
-import type { RecordMatch } from "../../common/api/keys/keys.js";
-import type { Call } from "../../common/api/operations.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { RpcCallOptions } from "../../wire/call-options.js";
-import type { BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.js";
-import type { ConnectionParts } from "../../wire/node-connection.js";
-import type { Consistency } from "../core/options/read-options.js";
-import type { TokenSource } from "../core/token.js";
+import type { RecordMatch } from "../../common/api/keys/keys.ts";
+import type { Call } from "../../common/api/operations.ts";
+import type { LogRecord, RecordBatch } from "../../common/record.ts";
+import type { RpcCallOptions } from "../../wire/call-options.ts";
+import type { BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.ts";
+import type { ConnectionParts } from "../../wire/node-connection.ts";
+import type { Consistency } from "../core/options/read-options.ts";
+import type { TokenSource } from "../core/token.ts";
 
 /** How long a call may take, and a signal that ends it earlier. */
 export interface CallLimits extends Pick<RpcCallOptions, "onSent"> {

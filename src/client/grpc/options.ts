@@ -3,17 +3,17 @@
  *
  * Invariant: everything in a client that can grow or wait is limited by an option.
  */
-import { ProglogError } from "../../common/errors.js";
-import { formatValue } from "../../common/format-value.js";
-import { systemClock, systemRandom } from "../../common/system.js";
-import { isAddress } from "../../wire/addresses.js";
-import { traceSourceOf } from "../core/active-trace.js";
-import { rememberedAppends } from "../core/appends/batches.js";
-import type { TraceSource } from "../core/active-trace.js";
-import { checkPorts, checkRanges, refuseUnknownOptions } from "../core/options/known-options.js";
-import type { CommonOptions } from "../core/options/known-options.js";
-import { secretNames } from "./secrets.js";
-import type { SecretOptions } from "./secrets.js";
+import { ProglogError } from "../../common/errors.ts";
+import { formatValue } from "../../common/format-value.ts";
+import { systemClock, systemRandom } from "../../common/system.ts";
+import { isAddress } from "../../wire/addresses.ts";
+import { traceSourceOf } from "../core/active-trace.ts";
+import { rememberedAppends } from "../core/appends/batches.ts";
+import type { TraceSource } from "../core/active-trace.ts";
+import { checkPorts, checkRanges, refuseUnknownOptions } from "../core/options/known-options.ts";
+import type { CommonOptions } from "../core/options/known-options.ts";
+import { secretNames } from "./secrets.ts";
+import type { SecretOptions } from "./secrets.ts";
 
 const mebibyte = 1024 * 1024;
 

@@ -5,16 +5,16 @@
  * a node that stops. So producers and readers go on by their usual rules, except after the denial
  * of a single batch. The credentials put the token into each call (wire/credentials.ts).
  */
-import { linkedAbort } from "../../common/abort.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { fromServiceError, isRefusal } from "../../wire/call-errors.js";
-import { describedError } from "../../wire/described-error.js";
-import type { ConnectionParts } from "../../wire/node-connection.js";
-import { lateToken } from "../core/token.js";
-import type { TokenSource } from "../core/token.js";
-import { Channels } from "./channel.js";
-import type { CallLimits, NodeCalls, StreamCall } from "./node-calls.js";
+import { linkedAbort } from "../../common/abort.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { fromServiceError, isRefusal } from "../../wire/call-errors.ts";
+import { describedError } from "../../wire/described-error.ts";
+import type { ConnectionParts } from "../../wire/node-connection.ts";
+import { lateToken } from "../core/token.ts";
+import type { TokenSource } from "../core/token.ts";
+import { Channels } from "./channel.ts";
+import type { CallLimits, NodeCalls, StreamCall } from "./node-calls.ts";
 
 export class RenewingChannels extends Channels {
   readonly tokens: TokenSource;

@@ -2,11 +2,11 @@
  * The token and TLS options, with which a program authenticates itself and verifies the nodes.
  * `Client` and the command `proglog` have the same options for this.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Secrets } from "../../wire/credentials.js";
-import { TlsFiles } from "../../wire/tls/tls-files.js";
-import { checkToken, TokenSource } from "../core/token.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Secrets } from "../../wire/credentials.ts";
+import { TlsFiles } from "../../wire/tls/tls-files.ts";
+import { checkToken, TokenSource } from "../core/token.ts";
 
 /** What a program shows to the nodes, and how it recognizes them (docs/operate/security.md). */
 export interface SecretOptions {

@@ -6,9 +6,9 @@
  * others aren't. An append with a producer may already be in the log. An append with a write
  * concern may wait a long time for its answer.
  */
-import type { KeyCondition } from "./keys/keys.js";
-import type { CursorMove } from "./log-description.js";
-import type { JobFinish } from "./queues/queues.js";
+import type { KeyCondition } from "./keys/keys.ts";
+import type { CursorMove } from "./log-description.ts";
+import type { JobFinish } from "./queues/queues.ts";
 
 /**
  * What must be true for an append to be applied. Only parsers, codecs and the code that decides

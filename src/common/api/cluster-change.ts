@@ -2,8 +2,8 @@
  * A change of the cluster that somebody asks for. Every layer uses this type, from the client to
  * the leader, which carries out the change (service/cluster/cluster.ts).
  */
-import { ProglogError } from "../errors.js";
-import type { Tags } from "../tags.js";
+import { ProglogError } from "../errors.ts";
+import type { Tags } from "../tags.ts";
 
 export type ClusterChange =
   /** Adds the node at an address as a learner. If it is already a member, it keeps its role. */

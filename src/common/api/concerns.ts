@@ -3,8 +3,8 @@
  *
  * This file must not use Node's modules, because it runs in browsers too.
  */
-import type { CursorDescription } from "./log-description.js";
-import type { QueueStatus } from "./queues/queues.js";
+import type { CursorDescription } from "./log-description.ts";
+import type { QueueStatus } from "./queues/queues.ts";
 
 /** A reader needs attention if it is behind by this many records, and by this much time. */
 const lagWarned = { records: 100, seconds: 5 };

@@ -8,8 +8,8 @@
  * | ----------------------- | ----------------------------------------------------------- |
  * | 2 for each record       | its offset minus that of the first record; big-endian, rising |
  */
-import { offsetDeltaBytes, offsetOf, timeDeltaBytes } from "../record.js";
-import type { RecordBatch } from "../record.js";
+import { offsetDeltaBytes, offsetOf, timeDeltaBytes } from "../record.ts";
+import type { RecordBatch } from "../record.ts";
 
 /** The offset after the last record. */
 export function endOffsetOf(batch: RecordBatch): number {

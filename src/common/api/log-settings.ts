@@ -2,7 +2,7 @@
  * The table of a log's settings. Code that only copies, converts or checks settings follows this
  * table, so it can't lose one. `LogSettings` says what each one means.
  */
-import type { LogSettings } from "./log-description.js";
+import type { LogSettings } from "./log-description.ts";
 
 export type SettingName = keyof LogSettings;
 

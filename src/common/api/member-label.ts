@@ -2,7 +2,7 @@
  * Names a member in output for people. A node's default name is its host's, so nodes on one host
  * often share a name.
  */
-import type { MemberStatus, NamedMember } from "./cluster-status.js";
+import type { MemberStatus, NamedMember } from "./cluster-status.ts";
 
 /**
  * Returns the member's name, with its gRPC address if another member has the same name. A

@@ -8,7 +8,7 @@
  * | --------------------- | ------------------------------------------------- |
  * | 4 for each record     | its timestamp minus that of the batch; big-endian |
  */
-import { isRemoved } from "../older-records.js";
+import { isRemoved } from "../older-records.ts";
 import {
   isHole,
   nextRecordPosition,
@@ -16,9 +16,9 @@ import {
   offsetOf,
   timeDeltaBytes,
   timestampOf,
-} from "../record.js";
-import type { RecordBatch } from "../record.js";
-import { endOffsetOf } from "./gapped-batch.js";
+} from "../record.ts";
+import type { RecordBatch } from "../record.ts";
+import { endOffsetOf } from "./gapped-batch.ts";
 
 /** A larger batch is sent as it is, because a copy would save nothing. */
 const smallBytes = 32 * 1024;

@@ -4,7 +4,7 @@
  *
  * This file must not use Node's modules, because it runs in browsers too.
  */
-import type { LogDescription } from "./log-description.js";
+import type { LogDescription } from "./log-description.ts";
 
 /** The part of a description that shows whether records may have been removed. */
 export type Cleaned = Pick<

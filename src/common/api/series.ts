@@ -2,7 +2,7 @@
  * A series: several appends to one log in one request, each with its own name and its own result
  * (ADR-0070). Unlike the records of a batch, one may be a duplicate, or be refused, on its own.
  */
-import type { KeyCondition } from "./keys/keys.js";
+import type { KeyCondition } from "./keys/keys.ts";
 
 /** Maximum number of appends in a series. */
 export const seriesCountMax = 256;

@@ -2,7 +2,7 @@
  * Refuses a Unix time that is given as an offset. It would lie far beyond the end of the log, so a
  * read from there would find nothing, and a read up to there would return everything.
  */
-import { ProglogError } from "../errors.js";
+import { ProglogError } from "../errors.ts";
 
 const century = { fromMs: Date.UTC(2000, 0, 1), toMs: Date.UTC(2101, 0, 1) };
 

@@ -6,7 +6,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { invalid } from "../errors.js";
+import { invalid } from "../errors.ts";
 import {
   countStoredRecords,
   detailAttributes,
@@ -18,9 +18,9 @@ import {
   textBytesAt,
   timeAt,
   valuePosition,
-} from "../record.js";
-import type { NewContent, RecordContent } from "../record.js";
-import type { RecordDetails, RecordHeader } from "./record-details.js";
+} from "../record.ts";
+import type { NewContent, RecordContent } from "../record.ts";
+import type { RecordDetails, RecordHeader } from "./record-details.ts";
 
 const { hasKey, hasKeyBytes, hasHeaders, hasHeaderList, isJson, isNull, hasTime } =
   recordAttributes;

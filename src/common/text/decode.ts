@@ -4,7 +4,7 @@
  *
  * Invariants: no byte is ever replaced. An error never quotes the content.
  */
-import { UsageError } from "../usage-error.js";
+import { UsageError } from "../usage-error.ts";
 
 type Decode<Result> = (bytes: Buffer, stream: boolean) => Result;
 

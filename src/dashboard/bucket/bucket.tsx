@@ -5,16 +5,16 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import type { Explanation, Finding } from "../../common/api/cluster-status.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { count, duration, fullTime, known, size } from "../data/format.js";
-import { visible } from "../data/record-text.js";
-import { sumOf } from "../data/samples.js";
-import { exactDuration } from "../data/settings.js";
-import { Card, Chip, Facts } from "../components/basics.js";
-import type { Fact } from "../components/basics.js";
-import { FindingsCard, useExplanation } from "../components/findings.js";
-import { Floating } from "../components/stable-layout.js";
+import type { Explanation, Finding } from "../../common/api/cluster-status.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { count, duration, fullTime, known, size } from "../data/format.ts";
+import { visible } from "../data/record-text.ts";
+import { sumOf } from "../data/samples.ts";
+import { exactDuration } from "../data/settings.ts";
+import { Card, Chip, Facts } from "../components/basics.tsx";
+import type { Fact } from "../components/basics.tsx";
+import { FindingsCard, useExplanation } from "../components/findings.tsx";
+import { Floating } from "../components/stable-layout.tsx";
 
 function bucketFindings(explanation: Explanation | undefined): Finding[] {
   return explanation?.findings.filter(({ code }) => /^(bucket|backup|local)-/.test(code)) ?? [];

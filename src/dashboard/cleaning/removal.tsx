@@ -4,12 +4,12 @@
  */
 import type { VNode } from "preact";
 
-import { useRefusal } from "../components/actions.js";
-import { LoadStatus } from "../components/basics.js";
-import { Findings } from "../components/findings.js";
-import { useTopic } from "../kafka/topics.js";
-import { CompactionCard } from "./compaction.js";
-import { Erasures } from "./erasures.js";
+import { useRefusal } from "../components/actions.tsx";
+import { LoadStatus } from "../components/basics.tsx";
+import { Findings } from "../components/findings.tsx";
+import { useTopic } from "../kafka/topics.ts";
+import { CompactionCard } from "./compaction.tsx";
+import { Erasures } from "./erasures.tsx";
 
 /** The tab of the log or topic with this name. */
 export function Removal({ name }: { readonly name: string }): VNode {

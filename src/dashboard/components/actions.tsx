@@ -7,14 +7,14 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { address, go, pathOf } from "../data/address.js";
-import { refresh, Round, usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { problemOf } from "../data/requests.js";
-import { Signal, useSignal } from "../data/signal.js";
-import { SettingsLink } from "./basics.js";
-import type { Parent } from "./basics.js";
-import { Pending } from "./stable-layout.js";
+import { address, go, pathOf } from "../data/address.ts";
+import { refresh, Round, usePoll } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { problemOf } from "../data/requests.ts";
+import { Signal, useSignal } from "../data/signal.ts";
+import { SettingsLink } from "./basics.tsx";
+import type { Parent } from "./basics.tsx";
+import { Pending } from "./stable-layout.tsx";
 
 interface Shown {
   readonly title: string;

@@ -5,15 +5,15 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 
-import { webClock } from "../../client/core/web-system.js";
-import { address, linkTo } from "../data/address.js";
-import type { Parameters } from "../data/address.js";
-import type { Tone } from "../data/cluster-health.js";
-import type { Concern } from "../data/concerns.js";
-import { count, duration, fullTime, known } from "../data/format.js";
-import type { Polled } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { Floating, isLoading, Pending } from "./stable-layout.js";
+import { webClock } from "../../client/core/web-system.ts";
+import { address, linkTo } from "../data/address.ts";
+import type { Parameters } from "../data/address.ts";
+import type { Tone } from "../data/cluster-health.ts";
+import type { Concern } from "../data/concerns.ts";
+import { count, duration, fullTime, known } from "../data/format.ts";
+import type { Polled } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { Floating, isLoading, Pending } from "./stable-layout.tsx";
 
 /** The properties of a component that wraps others. */
 export interface Parent {

@@ -4,10 +4,10 @@
  */
 import type { VNode } from "preact";
 
-import type { Explanation } from "../../common/api/cluster-status.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { Card, Chip } from "./basics.js";
+import type { Explanation } from "../../common/api/cluster-status.ts";
+import { usePoll } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { Card, Chip } from "./basics.tsx";
 
 const tones = { error: "bad", warning: "warn", info: "plain" } as const;
 

@@ -6,13 +6,13 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 
-import { clockTime, known, zonedTime, zoneName } from "../data/format.js";
-import { niceAbove, stepsOf } from "../data/samples.js";
-import type { Point } from "../data/samples.js";
-import { Card } from "./basics.js";
-import type { Parent } from "./basics.js";
-import { Table } from "./table.js";
-import type { Column } from "./table.js";
+import { clockTime, known, zonedTime, zoneName } from "../data/format.ts";
+import { niceAbove, stepsOf } from "../data/samples.ts";
+import type { Point } from "../data/samples.ts";
+import { Card } from "./basics.tsx";
+import type { Parent } from "./basics.tsx";
+import { Table } from "./table.tsx";
+import type { Column } from "./table.tsx";
 
 const height = 150;
 const spanMsMin = 30_000;

@@ -5,19 +5,19 @@
 import type { VNode } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 
-import { erasesKey } from "../../common/api/cleaning/removal.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { mayHaveHoles } from "../../common/api/record-count.js";
-import { address, linkWith } from "../data/address.js";
-import { count, counted, fullTime, size } from "../data/format.js";
-import { neighboursOf, recordAt, recordsPath, rereadIn } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import { cut, formatted, hexDump, hexOfBase64, visible } from "../data/record-text.js";
-import type { Header, ShownRecord } from "../data/record-text.js";
-import { followWithToken } from "../data/requests.js";
-import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.js";
-import type { Fact } from "./basics.js";
-import { RecordJobs } from "../queues/record-jobs.js";
+import { erasesKey } from "../../common/api/cleaning/removal.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { mayHaveHoles } from "../../common/api/record-count.ts";
+import { address, linkWith } from "../data/address.ts";
+import { count, counted, fullTime, size } from "../data/format.ts";
+import { neighboursOf, recordAt, recordsPath, rereadIn } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import { cut, formatted, hexDump, hexOfBase64, visible } from "../data/record-text.ts";
+import type { Header, ShownRecord } from "../data/record-text.ts";
+import { followWithToken } from "../data/requests.ts";
+import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.tsx";
+import type { Fact } from "./basics.tsx";
+import { RecordJobs } from "../queues/record-jobs.tsx";
 
 /** Characters of a value in a row, and in the card. A link leads to the whole record. */
 const lengthMax = { row: 300, card: 20_000 };

@@ -5,10 +5,10 @@
 import type { VNode } from "preact";
 import { useId } from "preact/hooks";
 
-import { Problem } from "../data/requests.js";
-import { changedSettings, unitOf } from "../data/settings.js";
-import type { Field, NumberField, Value } from "../data/settings.js";
-import { fieldOf } from "./basics.js";
+import { Problem } from "../data/requests.ts";
+import { changedSettings, unitOf } from "../data/settings.ts";
+import type { Field, NumberField, Value } from "../data/settings.ts";
+import { fieldOf } from "./basics.tsx";
 
 /** The fields of a form, and the values with which it starts. */
 export interface Settings {

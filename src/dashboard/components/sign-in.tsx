@@ -5,8 +5,8 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
-import { signIn } from "../data/requests.js";
-import { fieldOf } from "./basics.js";
+import { signIn } from "../data/requests.ts";
+import { fieldOf } from "./basics.tsx";
 
 /** The form for the token. */
 export function SignIn(props: { readonly server: string; readonly isRefused: boolean }): VNode {

@@ -9,8 +9,8 @@
 import type { VNode } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
 
-import type { Polled } from "../data/poll.js";
-import { Signal, useSignal } from "../data/signal.js";
+import type { Polled } from "../data/poll.ts";
+import { Signal, useSignal } from "../data/signal.ts";
 
 /** True while a poll waits for its first answer or failure. */
 export function isLoading({ value, problem, isPaused }: Polled<unknown>): boolean {

@@ -7,9 +7,9 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
-import { address, go, linkWith } from "../data/address.js";
-import { count, offsetOf } from "../data/format.js";
-import { Card, Step } from "./basics.js";
+import { address, go, linkWith } from "../data/address.ts";
+import { count, offsetOf } from "../data/format.ts";
+import { Card, Step } from "./basics.tsx";
 
 const pageRows = 50;
 const byName = new Intl.Collator("en", { numeric: true });

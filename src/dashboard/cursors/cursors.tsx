@@ -5,19 +5,19 @@
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 
-import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
-import { Action } from "../components/actions.js";
-import { Chip, Concerns, fieldOf, Lag, LoadStatus, Time } from "../components/basics.js";
-import { PartitionNotice } from "../kafka/partition.js";
-import { List } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { linkTo, pathOf } from "../data/address.js";
-import { readerConcerns, stuckConsumers } from "../data/concerns.js";
-import type { RatedLog, WatchedCursor } from "../data/concerns.js";
-import { count, counted, zoneName } from "../data/format.js";
-import type { Polled } from "../data/poll.js";
-import { pageOf, visible } from "../data/record-text.js";
-import { request, requestChange, unsent } from "../data/requests.js";
+import type { CursorDescription, LogDescription } from "../../common/api/log-description.ts";
+import { Action } from "../components/actions.tsx";
+import { Chip, Concerns, fieldOf, Lag, LoadStatus, Time } from "../components/basics.tsx";
+import { PartitionNotice } from "../kafka/partition.tsx";
+import { List } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { linkTo, pathOf } from "../data/address.ts";
+import { readerConcerns, stuckConsumers } from "../data/concerns.ts";
+import type { RatedLog, WatchedCursor } from "../data/concerns.ts";
+import { count, counted, zoneName } from "../data/format.ts";
+import type { Polled } from "../data/poll.ts";
+import { pageOf, visible } from "../data/record-text.ts";
+import { request, requestChange, unsent } from "../data/requests.ts";
 
 const openConsumersMax = 5;
 

@@ -4,7 +4,7 @@
  * It is in the fragment, so it never collides with a route of the node, and works behind a proxy
  * with a path prefix. Everything that decides what a view shows belongs into it.
  */
-import { Signal } from "./signal.js";
+import { Signal } from "./signal.ts";
 
 /** The parameters of a view. An undefined or empty one is left out. */
 export type Parameters = Readonly<Record<string, string | number | undefined>>;

@@ -2,8 +2,8 @@
  * Says in a sentence how the cluster is doing, and where the dashboards of its members are.
  * It doesn't touch the page.
  */
-import type { ClusterStatus, NamedMember } from "../../common/api/cluster-status.js";
-import { memberLabel } from "../../common/api/member-label.js";
+import type { ClusterStatus, NamedMember } from "../../common/api/cluster-status.ts";
+import { memberLabel } from "../../common/api/member-label.ts";
 
 /** How serious something is. It decides the colour. */
 export type Tone = "good" | "warn" | "bad" | "plain";

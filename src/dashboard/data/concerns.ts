@@ -2,20 +2,20 @@
  * Describes what needs attention in a log or a queue, and makes the rows of the overview.
  * It doesn't touch the page.
  */
-import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../common/api/concerns.js";
-import { topicOf } from "../../common/api/log-description.js";
+import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../common/api/concerns.ts";
+import { topicOf } from "../../common/api/log-description.ts";
 import type {
   CursorConsumer,
   CursorDescription,
   LogDescription,
-} from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues/queues.js";
-import { mayHaveHoles } from "../../common/api/record-count.js";
-import { queuesOnFirstPartition } from "../../common/api/kafka/topics.js";
-import type { GroupSummary } from "../../common/api/kafka/topics.js";
-import type { Tone } from "./cluster-health.js";
-import { counted, duration } from "./format.js";
-import { sumOf } from "./samples.js";
+} from "../../common/api/log-description.ts";
+import type { QueueStatus } from "../../common/api/queues/queues.ts";
+import { mayHaveHoles } from "../../common/api/record-count.ts";
+import { queuesOnFirstPartition } from "../../common/api/kafka/topics.ts";
+import type { GroupSummary } from "../../common/api/kafka/topics.ts";
+import type { Tone } from "./cluster-health.ts";
+import { counted, duration } from "./format.ts";
+import { sumOf } from "./samples.ts";
 
 /** A reader needs attention if it has stalled for this long, however few records wait. */
 const lagWarnedMs = 60_000;

@@ -4,23 +4,23 @@
  * Requests for records carry the log's id. So if the log is deleted and another one gets its name,
  * the page never mixes their records.
  */
-import { webClock } from "../../client/core/web-system.js";
-import type { CursorDescription, LogDescription } from "../../common/api/log-description.js";
-import { mayHaveHoles, startOfLast } from "../../common/api/record-count.js";
-import type { Offsets } from "../../common/api/record-count.js";
-import { erasesKey } from "../../common/api/cleaning/removal.js";
-import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.js";
-import { pathOf } from "./address.js";
-import type { Parameters } from "./address.js";
-import { watched } from "./concerns.js";
-import type { RatedLog, WatchedCursor } from "./concerns.js";
-import { usePoll } from "./poll.js";
-import type { Load, Polled, PollInterval, Round } from "./poll.js";
-import { pageOf, recordOf } from "./record-text.js";
-import type { RecordFilter, RecordPage, ShownRecord } from "./record-text.js";
-import { Problem, serverNow } from "./requests.js";
-import { rateOf, sumOf, withPoint } from "./samples.js";
-import type { Point } from "./samples.js";
+import { webClock } from "../../client/core/web-system.ts";
+import type { CursorDescription, LogDescription } from "../../common/api/log-description.ts";
+import { mayHaveHoles, startOfLast } from "../../common/api/record-count.ts";
+import type { Offsets } from "../../common/api/record-count.ts";
+import { erasesKey } from "../../common/api/cleaning/removal.ts";
+import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.ts";
+import { pathOf } from "./address.ts";
+import type { Parameters } from "./address.ts";
+import { watched } from "./concerns.ts";
+import type { RatedLog, WatchedCursor } from "./concerns.ts";
+import { usePoll } from "./poll.ts";
+import type { Load, Polled, PollInterval, Round } from "./poll.ts";
+import { pageOf, recordOf } from "./record-text.ts";
+import type { RecordFilter, RecordPage, ShownRecord } from "./record-text.ts";
+import { Problem, serverNow } from "./requests.ts";
+import { rateOf, sumOf, withPoint } from "./samples.ts";
+import type { Point } from "./samples.ts";
 
 /** How many records a page has. */
 const pageRecords = 50;

@@ -5,12 +5,12 @@
  * A page counts only when it has arrived. So after a stop or a failure, the search goes on without
  * losing or repeating a record. It doesn't touch the page.
  */
-import { partitionOf } from "../../common/api/log-description.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { mayHaveHoles } from "../../common/api/record-count.js";
-import { pageOf, recordTextsIn } from "./record-text.js";
-import type { RecordFilter, ShownRecord } from "./record-text.js";
-import { sumOf } from "./samples.js";
+import { partitionOf } from "../../common/api/log-description.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { mayHaveHoles } from "../../common/api/record-count.ts";
+import { pageOf, recordTextsIn } from "./record-text.ts";
+import type { RecordFilter, ShownRecord } from "./record-text.ts";
+import { sumOf } from "./samples.ts";
 
 /** A search rests when it holds this much. */
 const heldMax = { records: 10_000, characters: 32 * 2 ** 20 };

@@ -2,10 +2,10 @@
  * The settings of logs and queues as the fields of a form, and how typed values become settings.
  * It doesn't touch the page.
  */
-import { queueSettingRows } from "../../common/api/queues/settings.js";
-import type { QueueSettingRow } from "../../common/api/queues/settings.js";
-import { everyMsRange } from "../../common/api/queues/schedules.js";
-import { count } from "./format.js";
+import { queueSettingRows } from "../../common/api/queues/settings.ts";
+import type { QueueSettingRow } from "../../common/api/queues/settings.ts";
+import { everyMsRange } from "../../common/api/queues/schedules.ts";
+import { count } from "./format.ts";
 
 /** The units of a quantity with their sizes, largest first. */
 type Units = readonly (readonly [name: string, size: number])[];

@@ -4,27 +4,27 @@
  */
 import type { VNode } from "preact";
 
-import type { GroupSummary } from "../../common/api/kafka/topics.js";
-import type { CursorDescription } from "../../common/api/log-description.js";
-import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.js";
-import { isLoading } from "../components/stable-layout.js";
-import { List } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { Holders, holdersOf } from "../cursors/cursors.js";
-import { linkTo } from "../data/address.js";
+import type { GroupSummary } from "../../common/api/kafka/topics.ts";
+import type { CursorDescription } from "../../common/api/log-description.ts";
+import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.tsx";
+import { isLoading } from "../components/stable-layout.tsx";
+import { List } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { Holders, holdersOf } from "../cursors/cursors.tsx";
+import { linkTo } from "../data/address.ts";
 import {
   groupConcerns,
   readerConcerns,
   severityOf,
   topicRates,
   withLagMs,
-} from "../data/concerns.js";
-import type { Concern, RatedLog, WatchedCursor } from "../data/concerns.js";
-import { count, counted } from "../data/format.js";
-import { useCursors } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import type { Polled } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
+} from "../data/concerns.ts";
+import type { Concern, RatedLog, WatchedCursor } from "../data/concerns.ts";
+import { count, counted } from "../data/format.ts";
+import { useCursors } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Polled } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
 
 const topicsShownMax = 5;
 const stateTones = { stable: "good", rebalancing: "warn", empty: "plain" } as const;

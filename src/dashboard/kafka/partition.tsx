@@ -4,12 +4,12 @@
  */
 import type { VNode } from "preact";
 
-import { partitionOf, topicOf } from "../../common/api/log-description.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { linkTo } from "../data/address.js";
-import { count } from "../data/format.js";
-import { visible } from "../data/record-text.js";
-import type { Parent } from "../components/basics.js";
+import { partitionOf, topicOf } from "../../common/api/log-description.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { linkTo } from "../data/address.ts";
+import { count } from "../data/format.ts";
+import { visible } from "../data/record-text.ts";
+import type { Parent } from "../components/basics.tsx";
 
 /** A notice if the log is one of several partitions. Its children say what that means here. */
 export function PartitionNotice(props: Parent & { readonly log: LogDescription }): VNode | null {

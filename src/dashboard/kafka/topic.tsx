@@ -4,23 +4,23 @@
  */
 import type { VNode } from "preact";
 
-import { partitionOf } from "../../common/api/log-description.js";
-import { mayHaveHoles } from "../../common/api/record-count.js";
-import type { TopicDescription } from "../../common/api/kafka/topics.js";
-import { Card, Chip, Facts, Heading, LoadStatus, Tabs } from "../components/basics.js";
-import { List } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { address, linkTo, pathOf } from "../data/address.js";
-import type { RatedLog } from "../data/concerns.js";
-import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { sumOf } from "../data/samples.js";
-import { useTopic } from "./topics.js";
-import { GroupList, useGroups } from "./groups.js";
-import { LogSettings } from "../pages/log-settings.js";
-import { Removal } from "../cleaning/removal.js";
-import { Search } from "../pages/search.js";
+import { partitionOf } from "../../common/api/log-description.ts";
+import { mayHaveHoles } from "../../common/api/record-count.ts";
+import type { TopicDescription } from "../../common/api/kafka/topics.ts";
+import { Card, Chip, Facts, Heading, LoadStatus, Tabs } from "../components/basics.tsx";
+import { List } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { address, linkTo, pathOf } from "../data/address.ts";
+import type { RatedLog } from "../data/concerns.ts";
+import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { sumOf } from "../data/samples.ts";
+import { useTopic } from "./topics.ts";
+import { GroupList, useGroups } from "./groups.tsx";
+import { LogSettings } from "../pages/log-settings.tsx";
+import { Removal } from "../cleaning/removal.tsx";
+import { Search } from "../pages/search.tsx";
 
 const recordsOf = ({ startOffset, endOffset }: RatedLog): number => endOffset - startOffset;
 

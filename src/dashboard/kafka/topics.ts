@@ -2,13 +2,13 @@
  * Fetches topics and Kafka's groups, and says which partitions something covers. Each partition of
  * a topic is a log of its own.
  */
-import { partitionOf, topicOf } from "../../common/api/log-description.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { pathOf } from "../data/address.js";
-import { rated } from "../data/logs.js";
-import type { RatedLogs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import type { Polled } from "../data/poll.js";
+import { partitionOf, topicOf } from "../../common/api/log-description.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { pathOf } from "../data/address.ts";
+import { rated } from "../data/logs.ts";
+import type { RatedLogs } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Polled } from "../data/poll.ts";
 
 /** A log, or a topic with all its partitions, and why the user may not change it. */
 export interface OfTopic {

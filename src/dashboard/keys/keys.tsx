@@ -4,19 +4,19 @@
  */
 import type { VNode } from "preact";
 
-import type { LogDescription } from "../../common/api/log-description.js";
-import { Card, LoadStatus, Step } from "../components/basics.js";
-import { Key, RecordCard } from "../components/record.js";
-import { Table } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { address, go, linkWith, pathOf } from "../data/address.js";
-import type { Parameters } from "../data/address.js";
-import { offsetOf } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import type { Polled } from "../data/poll.js";
-import { pageOf } from "../data/record-text.js";
-import type { RecordPage, ShownRecord } from "../data/record-text.js";
-import { recordColumns } from "../pages/records.js";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { Card, LoadStatus, Step } from "../components/basics.tsx";
+import { Key, RecordCard } from "../components/record.tsx";
+import { Table } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { address, go, linkWith, pathOf } from "../data/address.ts";
+import type { Parameters } from "../data/address.ts";
+import { offsetOf } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Polled } from "../data/poll.ts";
+import { pageOf } from "../data/record-text.ts";
+import type { RecordPage, ShownRecord } from "../data/record-text.ts";
+import { recordColumns } from "../pages/records.tsx";
 
 interface OfLog {
   readonly log: LogDescription;

@@ -4,25 +4,25 @@
  */
 import type { VNode } from "preact";
 
-import { webClock } from "../../client/core/web-system.js";
-import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.js";
-import { memberLabel } from "../../common/api/member-label.js";
-import { Card, Chip, Facts, Heading } from "../components/basics.js";
-import { BucketCard } from "../bucket/bucket.js";
-import { FindingsCard, useExplanation } from "../components/findings.js";
-import { Plot } from "../components/plot.js";
-import { Table } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { dashboardOf, healthOf } from "../data/cluster-health.js";
-import { count, duration } from "../data/format.js";
-import type { RatedLogs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import type { Polled } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { serverName } from "../data/requests.js";
-import { latencyOf, percentile, withPoint } from "../data/samples.js";
-import type { Histogram, Point } from "../data/samples.js";
-import { RatePlot } from "./overview.js";
+import { webClock } from "../../client/core/web-system.ts";
+import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.ts";
+import { memberLabel } from "../../common/api/member-label.ts";
+import { Card, Chip, Facts, Heading } from "../components/basics.tsx";
+import { BucketCard } from "../bucket/bucket.tsx";
+import { FindingsCard, useExplanation } from "../components/findings.tsx";
+import { Plot } from "../components/plot.tsx";
+import { Table } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { dashboardOf, healthOf } from "../data/cluster-health.ts";
+import { count, duration } from "../data/format.ts";
+import type { RatedLogs } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Polled } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { serverName } from "../data/requests.ts";
+import { latencyOf, percentile, withPoint } from "../data/samples.ts";
+import type { Histogram, Point } from "../data/samples.ts";
+import { RatePlot } from "./overview.tsx";
 
 /** A member with this many entries of lag is marked as behind. */
 const lagWarned = 1000;

@@ -4,23 +4,23 @@
  */
 import type { VNode } from "preact";
 
-import type { LogDescription } from "../../common/api/log-description.js";
-import { numberSettings, pickSettings, switchSettings } from "../../common/api/log-settings.js";
-import { atMost } from "../../common/api/record-count.js";
-import { removalDefaults } from "../../common/api/cleaning/removal.js";
-import { Action, useRefusal } from "../components/actions.js";
-import { Card, Facts, LoadStatus } from "../components/basics.js";
-import { localFacts } from "../bucket/bucket.js";
-import { changesIn, NameField, nameIn, SettingFields } from "../components/setting-fields.js";
-import { go, linkTo, pathOf } from "../data/address.js";
-import { count, counted, size } from "../data/format.js";
-import { visible } from "../data/record-text.js";
-import { request, requestChange, requestCreation, unsent } from "../data/requests.js";
-import { sumOf } from "../data/samples.js";
-import { exactDuration, logFields } from "../data/settings.js";
-import { useTopic } from "../kafka/topics.js";
-import type { OfTopic } from "../kafka/topics.js";
-import { removalFacts } from "../cleaning/compaction.js";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { numberSettings, pickSettings, switchSettings } from "../../common/api/log-settings.ts";
+import { atMost } from "../../common/api/record-count.ts";
+import { removalDefaults } from "../../common/api/cleaning/removal.ts";
+import { Action, useRefusal } from "../components/actions.tsx";
+import { Card, Facts, LoadStatus } from "../components/basics.tsx";
+import { localFacts } from "../bucket/bucket.tsx";
+import { changesIn, NameField, nameIn, SettingFields } from "../components/setting-fields.tsx";
+import { go, linkTo, pathOf } from "../data/address.ts";
+import { count, counted, size } from "../data/format.ts";
+import { visible } from "../data/record-text.ts";
+import { request, requestChange, requestCreation, unsent } from "../data/requests.ts";
+import { sumOf } from "../data/samples.ts";
+import { exactDuration, logFields } from "../data/settings.ts";
+import { useTopic } from "../kafka/topics.ts";
+import type { OfTopic } from "../kafka/topics.ts";
+import { removalFacts } from "../cleaning/compaction.tsx";
 
 const switchesOff = Object.fromEntries(switchSettings.map((name) => [name, false]));
 const zeros = Object.fromEntries(numberSettings.map((name) => [name, 0]));

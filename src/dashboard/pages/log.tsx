@@ -5,29 +5,29 @@
  */
 import type { VNode } from "preact";
 
-import { topicOf } from "../../common/api/log-description.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { mayHaveHoles } from "../../common/api/record-count.js";
-import { Refusal, useRefusal } from "../components/actions.js";
-import { Facts, Heading, LoadStatus, Tabs } from "../components/basics.js";
-import { PartitionNotice } from "../kafka/partition.js";
-import { Floating } from "../components/stable-layout.js";
-import { address, linkTo, linkWith, pathOf } from "../data/address.js";
-import type { RatedLog } from "../data/concerns.js";
-import { count, known, recordsTitle, short, size } from "../data/format.js";
-import { rated, useCursors } from "../data/logs.js";
-import type { RatedLogs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import { AppendForm } from "./append.js";
-import { CursorList } from "../cursors/cursors.js";
-import { Keys } from "../keys/keys.js";
-import { LogSettings } from "./log-settings.js";
-import { CreateQueue } from "../queues/settings.js";
-import { QueueList, useQueues } from "../queues/queues.js";
-import { Records } from "./records.js";
-import { Removal } from "../cleaning/removal.js";
-import { Schedules } from "../queues/schedules.js";
-import { Search } from "./search.js";
+import { topicOf } from "../../common/api/log-description.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { mayHaveHoles } from "../../common/api/record-count.ts";
+import { Refusal, useRefusal } from "../components/actions.tsx";
+import { Facts, Heading, LoadStatus, Tabs } from "../components/basics.tsx";
+import { PartitionNotice } from "../kafka/partition.tsx";
+import { Floating } from "../components/stable-layout.tsx";
+import { address, linkTo, linkWith, pathOf } from "../data/address.ts";
+import type { RatedLog } from "../data/concerns.ts";
+import { count, known, recordsTitle, short, size } from "../data/format.ts";
+import { rated, useCursors } from "../data/logs.ts";
+import type { RatedLogs } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import { AppendForm } from "./append.tsx";
+import { CursorList } from "../cursors/cursors.tsx";
+import { Keys } from "../keys/keys.tsx";
+import { LogSettings } from "./log-settings.tsx";
+import { CreateQueue } from "../queues/settings.tsx";
+import { QueueList, useQueues } from "../queues/queues.tsx";
+import { Records } from "./records.tsx";
+import { Removal } from "../cleaning/removal.tsx";
+import { Schedules } from "../queues/schedules.tsx";
+import { Search } from "./search.tsx";
 
 /** The page of the log with this name. */
 export function LogPage({ name }: { readonly name: string }): VNode {

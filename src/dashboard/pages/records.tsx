@@ -5,18 +5,18 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import type { LogDescription } from "../../common/api/log-description.js";
-import { atMost } from "../../common/api/record-count.js";
-import { Card, Chip, fieldOf, LiveRegion, LoadStatus, Step, Time } from "../components/basics.js";
-import { Key, Preview, RecordCard } from "../components/record.js";
-import { Table } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { address, go, linkTo, linkWith } from "../data/address.js";
-import { count, counted, offsetOf, zoneName } from "../data/format.js";
-import { newestRecords, pageFrom, rereadIn } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import type { RecordPage, ShownRecord } from "../data/record-text.js";
-import { visible } from "../data/record-text.js";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { atMost } from "../../common/api/record-count.ts";
+import { Card, Chip, fieldOf, LiveRegion, LoadStatus, Step, Time } from "../components/basics.tsx";
+import { Key, Preview, RecordCard } from "../components/record.tsx";
+import { Table } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { address, go, linkTo, linkWith } from "../data/address.ts";
+import { count, counted, offsetOf, zoneName } from "../data/format.ts";
+import { newestRecords, pageFrom, rereadIn } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import type { RecordPage, ShownRecord } from "../data/record-text.ts";
+import { visible } from "../data/record-text.ts";
 
 /** The columns of a table of records. An offset opens its record's card. */
 export const recordColumns: readonly Column<ShownRecord>[] = [

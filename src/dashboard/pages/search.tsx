@@ -5,24 +5,24 @@
 import type { VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 
-import { webClock } from "../../client/core/web-system.js";
-import { partitionOf } from "../../common/api/log-description.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import { withRound } from "../components/actions.js";
-import { Card, fieldOf, LiveRegion, Time } from "../components/basics.js";
-import { Key, Preview, RecordCard } from "../components/record.js";
-import { paged, Table } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
-import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.js";
-import { erasureFilter, recordsPath, requestBytes, rereadMs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import type { Round } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { problemOf, request } from "../data/requests.js";
-import type { Problem } from "../data/requests.js";
-import { RecordSearch } from "../data/search.js";
-import type { Criteria, Match } from "../data/search.js";
+import { webClock } from "../../client/core/web-system.ts";
+import { partitionOf } from "../../common/api/log-description.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { withRound } from "../components/actions.tsx";
+import { Card, fieldOf, LiveRegion, Time } from "../components/basics.tsx";
+import { Key, Preview, RecordCard } from "../components/record.tsx";
+import { paged, Table } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { address, go, linkTo, linkWith, pathOf } from "../data/address.ts";
+import { count, counted, fullTime, offsetOf, zoneName } from "../data/format.ts";
+import { erasureFilter, recordsPath, requestBytes, rereadMs } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Round } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { problemOf, request } from "../data/requests.ts";
+import type { Problem } from "../data/requests.ts";
+import { RecordSearch } from "../data/search.ts";
+import type { Criteria, Match } from "../data/search.ts";
 
 interface InLogs {
   /** One log, or all partitions of a topic. */

@@ -5,21 +5,21 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
-import type { LogDescription } from "../../common/api/log-description.js";
-import type { Schedule, SchedulesPage } from "../../common/api/queues/schedules.js";
-import { useRefusal } from "../components/actions.js";
-import { Heading, LoadStatus } from "../components/basics.js";
-import { List } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { linkTo, pathOf } from "../data/address.js";
-import { count } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import type { Load } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { problemOf } from "../data/requests.js";
-import { scanSchedules } from "./schedule-scan.js";
-import type { ScheduleScan } from "./schedule-scan.js";
-import { planColumns, RunNow } from "./schedules.js";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import type { Schedule, SchedulesPage } from "../../common/api/queues/schedules.ts";
+import { useRefusal } from "../components/actions.tsx";
+import { Heading, LoadStatus } from "../components/basics.tsx";
+import { List } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { linkTo, pathOf } from "../data/address.ts";
+import { count } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Load } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { problemOf } from "../data/requests.ts";
+import { scanSchedules } from "./schedule-scan.ts";
+import type { ScheduleScan } from "./schedule-scan.ts";
+import { planColumns, RunNow } from "./schedules.tsx";
 
 const schedulesPerLogMax = 1000;
 

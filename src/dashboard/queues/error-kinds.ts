@@ -4,7 +4,7 @@
  * Messages that differ only in ids, addresses or quoted names are one kind. A kind is named by a
  * text that all of them contain, so that the filter `error` selects them.
  */
-import { errorMentions, errorSummary, jobErrorOf } from "../../common/api/queues/job-error.js";
+import { errorMentions, errorSummary, jobErrorOf } from "../../common/api/queues/job-error.ts";
 
 const kindsMax = 5;
 /** So few variants of a message, such as two status codes, are kinds of their own. */

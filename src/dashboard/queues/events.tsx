@@ -5,15 +5,15 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
-import type { QueueStatus } from "../../common/api/queues/queues.js";
-import { Action } from "../components/actions.js";
-import { LoadStatus } from "../components/basics.js";
-import { Plot } from "../components/plot.js";
-import { nameIn } from "../components/setting-fields.js";
-import { address, linkWith, pathOf } from "../data/address.js";
-import { count, duration, short, zonedTime } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
+import type { QueueStatus } from "../../common/api/queues/queues.ts";
+import { Action } from "../components/actions.tsx";
+import { LoadStatus } from "../components/basics.tsx";
+import { Plot } from "../components/plot.tsx";
+import { nameIn } from "../components/setting-fields.tsx";
+import { address, linkWith, pathOf } from "../data/address.ts";
+import { count, duration, short, zonedTime } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
 import {
   problemOf,
   request,
@@ -21,10 +21,10 @@ import {
   requestCreation,
   serverNow,
   unsent,
-} from "../data/requests.js";
-import { cachedEventsMax, readEvents, trendsOf } from "../data/trends.js";
-import type { Events } from "../data/trends.js";
-import type { InQueue } from "./jobs.js";
+} from "../data/requests.ts";
+import { cachedEventsMax, readEvents, trendsOf } from "../data/trends.ts";
+import type { Events } from "../data/trends.ts";
+import type { InQueue } from "./jobs.tsx";
 
 const periods = {
   hour: { spanMs: 3_600_000, stepMs: 60_000, step: "minute" },

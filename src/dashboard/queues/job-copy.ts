@@ -2,9 +2,9 @@
  * Computes the initial values of the form that copies a job. It doesn't touch the page.
  * A copy must never differ from its job in a way that the user can't see.
  */
-import { delayHeaders } from "../../common/api/queues/queues.js";
-import { scheduledAtHeader } from "../../common/api/queues/schedules.js";
-import type { ShownRecord } from "../data/record-text.js";
+import { delayHeaders } from "../../common/api/queues/queues.ts";
+import { scheduledAtHeader } from "../../common/api/queues/schedules.ts";
+import type { ShownRecord } from "../data/record-text.ts";
 
 /** A copy runs now, and doesn't belong to the first job's trace. */
 const leftOut: readonly string[] = [

@@ -5,18 +5,18 @@
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 
-import type { LogDescription } from "../../common/api/log-description.js";
-import { Action } from "../components/actions.js";
-import { wrongInput } from "../components/setting-fields.js";
-import { go, linkTo } from "../data/address.js";
-import { count } from "../data/format.js";
-import { copyOf } from "./job-copy.js";
-import { visible } from "../data/record-text.js";
-import type { ShownRecord } from "../data/record-text.js";
-import { attemptOf, bodyOf, Fields, sendAppend } from "../pages/append.js";
-import type { Attempt } from "../pages/append.js";
-import { jobPath } from "./jobs.js";
-import type { InQueue } from "./jobs.js";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import { Action } from "../components/actions.tsx";
+import { wrongInput } from "../components/setting-fields.tsx";
+import { go, linkTo } from "../data/address.ts";
+import { count } from "../data/format.ts";
+import { copyOf } from "./job-copy.ts";
+import { visible } from "../data/record-text.ts";
+import type { ShownRecord } from "../data/record-text.ts";
+import { attemptOf, bodyOf, Fields, sendAppend } from "../pages/append.tsx";
+import type { Attempt } from "../pages/append.tsx";
+import { jobPath } from "./jobs.tsx";
+import type { InQueue } from "./jobs.tsx";
 
 const unfit = "The form can't hold this job exactly, for example because it isn't text.";
 

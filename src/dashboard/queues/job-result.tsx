@@ -4,18 +4,18 @@
  */
 import type { VNode } from "preact";
 
-import { isTooNew } from "../../common/api/queues/attempt-times.js";
-import type { JobEvent } from "../../common/api/queues/job-events.js";
-import type { FoundResult } from "../../common/api/queues/job-results.js";
-import type { QueueStatus } from "../../common/api/queues/queues.js";
-import { Card, fieldOf, LoadStatus } from "../components/basics.js";
-import { Whole } from "../components/record.js";
-import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
-import { count } from "../data/format.js";
-import { rereadMs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import { recordOf, visible } from "../data/record-text.js";
-import type { ShownRecord } from "../data/record-text.js";
+import { isTooNew } from "../../common/api/queues/attempt-times.ts";
+import type { JobEvent } from "../../common/api/queues/job-events.ts";
+import type { FoundResult } from "../../common/api/queues/job-results.ts";
+import type { QueueStatus } from "../../common/api/queues/queues.ts";
+import { Card, fieldOf, LoadStatus } from "../components/basics.tsx";
+import { Whole } from "../components/record.tsx";
+import { address, go, linkTo, linkWith, pathOf } from "../data/address.ts";
+import { count } from "../data/format.ts";
+import { rereadMs } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import { recordOf, visible } from "../data/record-text.ts";
+import type { ShownRecord } from "../data/record-text.ts";
 
 /** A card with the result. */
 export function JobResult(props: {

@@ -4,19 +4,19 @@
  */
 import type { VNode } from "preact";
 
-import { goToFound } from "../components/actions.js";
-import { fieldOf, Step } from "../components/basics.js";
-import { isLoading, Pending } from "../components/stable-layout.js";
-import { address, go, linkTo, linkWith, pathOf } from "../data/address.js";
-import { errorKinds } from "./error-kinds.js";
-import { count, counted, offsetOf } from "../data/format.js";
-import type { OffsetPage } from "../data/last-page.js";
-import { usePoll } from "../data/poll.js";
-import type { Round } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { Problem, problemOf } from "../data/requests.js";
-import { jobPath, listedStates } from "./jobs.js";
-import type { InQueue } from "./jobs.js";
+import { goToFound } from "../components/actions.tsx";
+import { fieldOf, Step } from "../components/basics.tsx";
+import { isLoading, Pending } from "../components/stable-layout.tsx";
+import { address, go, linkTo, linkWith, pathOf } from "../data/address.ts";
+import { errorKinds } from "./error-kinds.ts";
+import { count, counted, offsetOf } from "../data/format.ts";
+import type { OffsetPage } from "../data/last-page.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Round } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { Problem, problemOf } from "../data/requests.ts";
+import { jobPath, listedStates } from "./jobs.tsx";
+import type { InQueue } from "./jobs.tsx";
 
 const typed = { type: "text", spellcheck: false, autocapitalize: "off" } as const;
 const firstPage = { from: "", retriesFrom: "" };

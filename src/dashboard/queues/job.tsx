@@ -6,28 +6,28 @@
  */
 import type { VNode } from "preact";
 
-import { timesOf } from "../../common/api/queues/attempt-times.js";
-import { detailsMark } from "../../common/api/queues/job-error.js";
-import type { HistoryPage } from "../../common/api/queues/job-events.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import type { JobStatus, QueueStatus } from "../../common/api/queues/queues.js";
-import { Refusal, useRefusal } from "../components/actions.js";
-import { Card, Facts, Heading, LoadStatus } from "../components/basics.js";
-import type { Fact } from "../components/basics.js";
-import { StateChip } from "./record-jobs.js";
-import { Whole } from "../components/record.js";
-import { isLoading } from "../components/stable-layout.js";
-import { paged, Table } from "../components/table.js";
-import { linkTo, pathOf } from "../data/address.js";
-import { count, duration, fullTime, known } from "../data/format.js";
-import { recordAt, rereadMs } from "../data/logs.js";
-import { usePoll } from "../data/poll.js";
-import type { Load, Polled } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { AddJob } from "./job-form.js";
-import { JobResult } from "./job-result.js";
-import { Blocking, Buttons, jobPath, LastError } from "./jobs.js";
-import { EventsOffer } from "./events.js";
+import { timesOf } from "../../common/api/queues/attempt-times.ts";
+import { detailsMark } from "../../common/api/queues/job-error.ts";
+import type { HistoryPage } from "../../common/api/queues/job-events.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import type { JobStatus, QueueStatus } from "../../common/api/queues/queues.ts";
+import { Refusal, useRefusal } from "../components/actions.tsx";
+import { Card, Facts, Heading, LoadStatus } from "../components/basics.tsx";
+import type { Fact } from "../components/basics.tsx";
+import { StateChip } from "./record-jobs.tsx";
+import { Whole } from "../components/record.tsx";
+import { isLoading } from "../components/stable-layout.tsx";
+import { paged, Table } from "../components/table.tsx";
+import { linkTo, pathOf } from "../data/address.ts";
+import { count, duration, fullTime, known } from "../data/format.ts";
+import { recordAt, rereadMs } from "../data/logs.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Load, Polled } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { AddJob } from "./job-form.tsx";
+import { JobResult } from "./job-result.tsx";
+import { Blocking, Buttons, jobPath, LastError } from "./jobs.tsx";
+import { EventsOffer } from "./events.tsx";
 
 const historyPagesMax = 10;
 

@@ -5,30 +5,30 @@
  */
 import type { VNode } from "preact";
 
-import { webClock } from "../../client/core/web-system.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues/queues.js";
-import { Action, Refusal, useRefusal } from "../components/actions.js";
-import { Card, Concerns, Facts, Heading, LoadStatus, Tabs } from "../components/basics.js";
-import { PartitionNotice } from "../kafka/partition.js";
-import { Plot } from "../components/plot.js";
-import { Floating, isLoading, Pending } from "../components/stable-layout.js";
-import { Table } from "../components/table.js";
-import { address, linkTo, pathOf } from "../data/address.js";
-import { queueConcerns } from "../data/concerns.js";
-import { count, duration, short } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { requestChange } from "../data/requests.js";
-import { rateOf, withPoint } from "../data/samples.js";
-import type { Point } from "../data/samples.js";
-import { AddJob } from "./job-form.js";
-import { FrequentErrors, JobFilter, OpenJob } from "./job-search.js";
-import { DelayedJobs, FinishedJobs, Jobs, listedStates } from "./jobs.js";
-import { EventsOffer, Trends } from "./events.js";
-import { QueueSettings } from "./settings.js";
-import { countsOf } from "./queues.js";
-import { Schedules } from "./schedules.js";
+import { webClock } from "../../client/core/web-system.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import type { QueueStatus } from "../../common/api/queues/queues.ts";
+import { Action, Refusal, useRefusal } from "../components/actions.tsx";
+import { Card, Concerns, Facts, Heading, LoadStatus, Tabs } from "../components/basics.tsx";
+import { PartitionNotice } from "../kafka/partition.tsx";
+import { Plot } from "../components/plot.tsx";
+import { Floating, isLoading, Pending } from "../components/stable-layout.tsx";
+import { Table } from "../components/table.tsx";
+import { address, linkTo, pathOf } from "../data/address.ts";
+import { queueConcerns } from "../data/concerns.ts";
+import { count, duration, short } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { requestChange } from "../data/requests.ts";
+import { rateOf, withPoint } from "../data/samples.ts";
+import type { Point } from "../data/samples.ts";
+import { AddJob } from "./job-form.tsx";
+import { FrequentErrors, JobFilter, OpenJob } from "./job-search.tsx";
+import { DelayedJobs, FinishedJobs, Jobs, listedStates } from "./jobs.tsx";
+import { EventsOffer, Trends } from "./events.tsx";
+import { QueueSettings } from "./settings.tsx";
+import { countsOf } from "./queues.tsx";
+import { Schedules } from "./schedules.tsx";
 
 const jobLines = [
   ["Waiting", "blue"],

@@ -4,23 +4,23 @@
  */
 import type { ComponentChildren, VNode } from "preact";
 
-import { topicOf } from "../../common/api/log-description.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import type { QueueStatus } from "../../common/api/queues/queues.js";
-import { queuesOnFirstPartition } from "../../common/api/kafka/topics.js";
-import { Concerns, Facts, Heading, LoadStatus } from "../components/basics.js";
-import type { Fact } from "../components/basics.js";
-import { List } from "../components/table.js";
-import type { Column } from "../components/table.js";
-import { linkTo } from "../data/address.js";
-import { partialConcern, queueConcerns, severityOf } from "../data/concerns.js";
-import type { Concern } from "../data/concerns.js";
-import { count, counted, known } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import type { Polled } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { sumOf } from "../data/samples.js";
-import { CreateQueue } from "./settings.js";
+import { topicOf } from "../../common/api/log-description.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import type { QueueStatus } from "../../common/api/queues/queues.ts";
+import { queuesOnFirstPartition } from "../../common/api/kafka/topics.ts";
+import { Concerns, Facts, Heading, LoadStatus } from "../components/basics.tsx";
+import type { Fact } from "../components/basics.tsx";
+import { List } from "../components/table.tsx";
+import type { Column } from "../components/table.tsx";
+import { linkTo } from "../data/address.ts";
+import { partialConcern, queueConcerns, severityOf } from "../data/concerns.ts";
+import type { Concern } from "../data/concerns.ts";
+import { count, counted, known } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import type { Polled } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { sumOf } from "../data/samples.ts";
+import { CreateQueue } from "./settings.tsx";
 
 const counting: Concern = { tone: "plain", text: "Still counting" };
 

@@ -4,16 +4,16 @@
  */
 import type { VNode } from "preact";
 
-import { errorSummary, jobErrorOf } from "../../common/api/queues/job-error.js";
-import type { LogDescription } from "../../common/api/log-description.js";
-import type { JobStatus, QueuesPage } from "../../common/api/queues/queues.js";
-import { linkTo, pathOf } from "../data/address.js";
-import type { Tone } from "../data/cluster-health.js";
-import { counted, fullTime } from "../data/format.js";
-import { usePoll } from "../data/poll.js";
-import { visible } from "../data/record-text.js";
-import { Chip, Facts, LoadStatus } from "../components/basics.js";
-import type { Fact } from "../components/basics.js";
+import { errorSummary, jobErrorOf } from "../../common/api/queues/job-error.ts";
+import type { LogDescription } from "../../common/api/log-description.ts";
+import type { JobStatus, QueuesPage } from "../../common/api/queues/queues.ts";
+import { linkTo, pathOf } from "../data/address.ts";
+import type { Tone } from "../data/cluster-health.ts";
+import { counted, fullTime } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
+import { visible } from "../data/record-text.ts";
+import { Chip, Facts, LoadStatus } from "../components/basics.tsx";
+import type { Fact } from "../components/basics.tsx";
 
 const queuesMax = 10;
 const tones: Readonly<Record<string, Tone>> = {

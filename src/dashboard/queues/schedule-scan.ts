@@ -4,7 +4,7 @@
  * Each log takes a request, and there can be thousands. So a round asks a bounded number of new
  * logs, and those few others that have waited longest.
  */
-import type { SchedulesPage } from "../../common/api/queues/schedules.js";
+import type { SchedulesPage } from "../../common/api/queues/schedules.ts";
 
 const asked = { newMax: 500, againMax: 25, atOnce: 4 };
 

@@ -2,9 +2,9 @@
  * Guesses which of a gateway's reads wait for the bucket ("cold" reads), so that they don't count
  * towards the limits for local reads. Members don't report it, so a late answer is the only sign.
  */
-import type { Clock } from "../../common/clock.js";
-import type { ReadOptions } from "../../service/api.js";
-import { waitFor } from "../../service/waiting.js";
+import type { Clock } from "../../common/clock.ts";
+import type { ReadOptions } from "../../service/api.ts";
+import { waitFor } from "../../service/waiting.ts";
 
 const coldAfterMs = 50;
 /**

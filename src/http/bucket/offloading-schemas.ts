@@ -2,7 +2,7 @@
  * The OpenAPI schema fields that describe the bucket and the records that are offloaded to it. All
  * of these fields are optional, because a cluster without a bucket has none of them.
  */
-import { integer, objectOf, text } from "../openapi/description.js";
+import { integer, objectOf, text } from "../openapi/description.ts";
 
 /** The settings of a log. A description has those that the log has been given. */
 export const localSettingSchemas = {

@@ -4,13 +4,13 @@
  * The key of an erasure travels only in a body, because paths and queries end up in traces and in
  * the logs of proxies. No answer or error may repeat it.
  */
-import { partitionOf } from "../../common/api/log-description.js";
-import { removalWaitMsMax } from "../../common/api/cleaning/removal.js";
-import type { Compaction, CompactRequest } from "../../common/api/cleaning/removal.js";
-import { sleep } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import type { Exchange } from "../exchange.js";
+import { partitionOf } from "../../common/api/log-description.ts";
+import { removalWaitMsMax } from "../../common/api/cleaning/removal.ts";
+import type { Compaction, CompactRequest } from "../../common/api/cleaning/removal.ts";
+import { sleep } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import type { Exchange } from "../exchange.ts";
 import {
   integer,
   json,
@@ -20,11 +20,11 @@ import {
   query,
   schema,
   text,
-} from "../openapi/description.js";
-import { invalid } from "../request/json-body.js";
-import { jsonRoute } from "../routes/json-route.js";
-import type { Route } from "../routes/route-table.js";
-import { ticketParameter } from "../routes/ticket-routes.js";
+} from "../openapi/description.ts";
+import { invalid } from "../request/json-body.ts";
+import { jsonRoute } from "../routes/json-route.ts";
+import type { Route } from "../routes/route-table.ts";
+import { ticketParameter } from "../routes/ticket-routes.ts";
 
 const waitMs = { type: "integer", minimum: 0, maximum: removalWaitMsMax } as const;
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000 } as const;

@@ -2,8 +2,8 @@
  * The schemas of compaction and erasure, which are part of those in schemas.ts.
  * They describe the types in common/api/cleaning/removal.ts.
  */
-import { erasureStates } from "../../common/api/cleaning/removal.js";
-import { integer, objectOf, text, timestamp } from "../openapi/description.js";
+import { erasureStates } from "../../common/api/cleaning/removal.ts";
+import { integer, objectOf, text, timestamp } from "../openapi/description.ts";
 
 /** The settings of a log, as a request gives them. */
 export const removalSettingSchemas = {

@@ -2,8 +2,8 @@
  * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named position in a log. Readers
  * move it forward.
  */
-import { claimLeaseMs, shareActions } from "../../common/api/log-description.js";
-import type { ErrorCode } from "../../common/errors.js";
+import { claimLeaseMs, shareActions } from "../../common/api/log-description.ts";
+import type { ErrorCode } from "../../common/errors.ts";
 import {
   cursorId,
   integer,
@@ -14,10 +14,10 @@ import {
   query,
   schema,
   text,
-} from "../openapi/description.js";
-import { jsonRoute } from "../routes/json-route.js";
-import type { Route } from "../routes/route-table.js";
-import { ticketParameter } from "../routes/ticket-routes.js";
+} from "../openapi/description.ts";
+import { jsonRoute } from "../routes/json-route.ts";
+import type { Route } from "../routes/route-table.ts";
+import { ticketParameter } from "../routes/ticket-routes.ts";
 
 const epochSchema = { type: "integer", minimum: 1, maximum: 2 ** 32 - 1 } as const;
 const idParameter = query("id", cursorId.description, cursorId);

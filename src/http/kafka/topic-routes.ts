@@ -2,12 +2,12 @@
  * /topics and /groups: Kafka's topics and consumer groups, each as one thing with its partitions.
  * The operations check which topics the caller may use, because most paths don't name one.
  */
-import type { ErrorCode } from "../../common/errors.js";
-import { integer, json, listing, pageOf, query, schema, text } from "../openapi/description.js";
-import { invalid } from "../request/json-body.js";
-import { jsonRoute } from "../routes/json-route.js";
-import type { Route } from "../routes/route-table.js";
-import { ticketParameter } from "../routes/ticket-routes.js";
+import type { ErrorCode } from "../../common/errors.ts";
+import { integer, json, listing, pageOf, query, schema, text } from "../openapi/description.ts";
+import { invalid } from "../request/json-body.ts";
+import { jsonRoute } from "../routes/json-route.ts";
+import type { Route } from "../routes/route-table.ts";
+import { ticketParameter } from "../routes/ticket-routes.ts";
 
 const nodeProblems: readonly ErrorCode[] = ["cannot-confirm", "unavailable"];
 const leaderProblems: readonly ErrorCode[] = [...nodeProblems, "no-leader", "no-quorum"];

@@ -2,10 +2,10 @@
  * The schemas of topics and consumer groups, which are part of those in schemas.ts.
  * They describe the types in common/api/kafka/topics.ts.
  */
-import { groupStates } from "../../common/api/kafka/topics.js";
-import { integer, objectOf, schema, text } from "../openapi/description.js";
-import { localFields } from "../bucket/offloading-schemas.js";
-import { describedSettings } from "../cleaning/removal-schemas.js";
+import { groupStates } from "../../common/api/kafka/topics.ts";
+import { integer, objectOf, schema, text } from "../openapi/description.ts";
+import { localFields } from "../bucket/offloading-schemas.ts";
+import { describedSettings } from "../cleaning/removal-schemas.ts";
 
 const integerOrNull = { ...integer, type: ["integer", "null"] } as const;
 const textOrNull = { type: ["string", "null"] } as const;

@@ -2,15 +2,15 @@
  * Restricts the reads of a caller whose permission is limited to some `keys`. The caller can learn
  * offsets and times, but never another key, or the value or headers of another key's record.
  */
-import { isStub } from "../../common/api/cleaning/removal.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogRecord } from "../../common/record.js";
-import { hasRange } from "../../security/keys/scope.js";
-import type { KeyRange } from "../../security/keys/scope.js";
-import type { Permissions } from "../../security/permissions.js";
-import type { ListPage } from "../../service/api.js";
-import type { Exchange } from "../exchange.js";
-import { Query } from "../request/query.js";
+import { isStub } from "../../common/api/cleaning/removal.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogRecord } from "../../common/record.ts";
+import { hasRange } from "../../security/keys/scope.ts";
+import type { KeyRange } from "../../security/keys/scope.ts";
+import type { Permissions } from "../../security/permissions.ts";
+import type { ListPage } from "../../service/api.ts";
+import type { Exchange } from "../exchange.ts";
+import { Query } from "../request/query.ts";
 
 /** Cursors belong to others, and a search would make the node read the whole log. */
 const allowedNames: ReadonlySet<string> = new Set([

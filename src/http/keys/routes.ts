@@ -3,20 +3,20 @@
  *
  * Invariant: a token with `keys` gets a page only if it covers every key that the page could have.
  */
-import { pageLimit } from "../../common/api/keys/pages.js";
-import type { RecordPage } from "../../common/api/keys/pages.js";
-import type { JobRecord } from "../../common/api/queues/queues.js";
-import type { ErrorCode } from "../../common/errors.js";
-import { logRecordOf, recordWork } from "../../common/record.js";
-import type { Steps } from "../../common/work-budget.js";
-import type { ReadOptions } from "../../service/api.js";
-import type { Exchange } from "../exchange.js";
-import { integer, logId, pageOf, query, text } from "../openapi/description.js";
-import { checkOwnRange } from "./access.js";
-import { tokenParameter } from "../request/query-token.js";
-import { isLarge, joinInSteps, recordJson, recordJsonInSteps } from "../response/representation.js";
-import { jsonRoute } from "../routes/json-route.js";
-import type { Route } from "../routes/route-table.js";
+import { pageLimit } from "../../common/api/keys/pages.ts";
+import type { RecordPage } from "../../common/api/keys/pages.ts";
+import type { JobRecord } from "../../common/api/queues/queues.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import { logRecordOf, recordWork } from "../../common/record.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import type { ReadOptions } from "../../service/api.ts";
+import type { Exchange } from "../exchange.ts";
+import { integer, logId, pageOf, query, text } from "../openapi/description.ts";
+import { checkOwnRange } from "./access.ts";
+import { tokenParameter } from "../request/query-token.ts";
+import { isLarge, joinInSteps, recordJson, recordJsonInSteps } from "../response/representation.ts";
+import { jsonRoute } from "../routes/json-route.ts";
+import type { Route } from "../routes/route-table.ts";
 
 const pageBytesMax = 4 * 1024 * 1024;
 

@@ -2,9 +2,9 @@
  * Reads the query parameter `shards`, with which a consumer of a group asks for only its own
  * records (ADR-0123).
  */
-import { shardCount } from "../../common/api/cursors/shares.js";
-import type { Shards } from "../../common/api/keys/keys.js";
-import { ProglogError } from "../../common/errors.js";
+import { shardCount } from "../../common/api/cursors/shares.ts";
+import type { Shards } from "../../common/api/keys/keys.ts";
+import { ProglogError } from "../../common/errors.ts";
 
 /**
  * Parses a list such as `3,4:120`, in which a colon adds a shard's first offset.

@@ -4,11 +4,11 @@
  * It also adds what all routes have in common: the headers of every answer, the path parameters,
  * HEAD for each GET, and the errors that any route can return.
  */
-import { errorTable } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import type { Answer, Route } from "../routes/route-table.js";
-import { integer, schema, text } from "./description.js";
-import { schemas } from "./schemas.js";
+import { errorTable } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import type { Answer, Route } from "../routes/route-table.ts";
+import { integer, schema, text } from "./description.ts";
+import { schemas } from "./schemas.ts";
 
 const positionHeaders = {
   "X-Proglog-Node": { description: "The name of the node that answers", schema: text },

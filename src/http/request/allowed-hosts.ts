@@ -7,7 +7,7 @@
  */
 import { isIP } from "node:net";
 
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.ts";
 
 /**
  * Names that the public DNS never delegates. No top-level domain has an underscore, but the name of

@@ -12,12 +12,12 @@ import {
   keyedProducer,
   namedProducer,
   producerNameBytesMax,
-} from "../../service/records/producer.js";
-import type { ProducerSequence } from "../../service/records/producer.js";
-import { integer } from "../openapi/description.js";
-import { producerId } from "../openapi/schemas.js";
-import { integerField, invalid, isText } from "./json-body.js";
-import type { Query } from "./query.js";
+} from "../../service/records/producer.ts";
+import type { ProducerSequence } from "../../service/records/producer.ts";
+import { integer } from "../openapi/description.ts";
+import { producerId } from "../openapi/schemas.ts";
+import { integerField, invalid, isText } from "./json-body.ts";
+import type { Query } from "./query.ts";
 
 /** The fields of a request that name its producer. */
 interface ProducerFields {

@@ -4,10 +4,10 @@
  * An append waits for replication if its write concern may need more copies than a commit does. It
  * may wait for a long time, so such appends have separate slots, and can't starve other appends.
  */
-import { ProglogError } from "../../common/errors.js";
-import { waitsForReplication } from "../../service/api.js";
-import type { AppendRequest } from "../../service/api.js";
-import { Budget } from "./budget.js";
+import { ProglogError } from "../../common/errors.ts";
+import { waitsForReplication } from "../../service/api.ts";
+import type { AppendRequest } from "../../service/api.ts";
+import { Budget } from "./budget.ts";
 
 export class AppendSlots {
   readonly #quick: Budget;

@@ -7,11 +7,11 @@
 import { Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 
-import { noteDiscard } from "../../common/discards.js";
-import { ProglogError } from "../../common/errors.js";
-import { clientGone, type Exchange } from "../exchange.js";
-import type { Budget } from "./budget.js";
-import { invalid } from "./json-body.js";
+import { noteDiscard } from "../../common/discards.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { clientGone, type Exchange } from "../exchange.ts";
+import type { Budget } from "./budget.ts";
+import { invalid } from "./json-body.ts";
 
 /** Each chunk of inflated bytes takes a turn of the event loop. */
 const inflatedChunkBytes = 256 * 1024;

@@ -5,7 +5,7 @@
  * Invariant: the total in use never exceeds the limit. Each amount that is taken must be given back
  * exactly once.
  */
-import { assert } from "../../common/assert.js";
+import { assert } from "../../common/assert.ts";
 
 /** A limited number of bytes or slots. */
 export class Budget {

@@ -4,8 +4,8 @@
  */
 import type { IncomingMessage } from "node:http";
 
-import { ProglogError } from "../../common/errors.js";
-import { invalid } from "./json-body.js";
+import { ProglogError } from "../../common/errors.ts";
+import { invalid } from "./json-body.ts";
 
 /** Node.js removes only the coding `chunked` from a body. RFC 9112 §6.1 asks for the status 501. */
 export class TransferCodingError extends ProglogError {

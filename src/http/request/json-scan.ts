@@ -4,7 +4,7 @@
  * JSON.parse can't do this job. It builds every value in one long step, it turns 9007199254740993
  * into ...992 and 1.0 into 1, and it doesn't always say where a fault is.
  */
-import type { Steps } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.ts";
 
 /** Maximum number of nested arrays and objects, including the outermost. */
 export const jsonDepthMax = 64;

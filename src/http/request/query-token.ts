@@ -2,7 +2,7 @@
  * Takes `access_token` out of a request's address (RFC 6750 §2.3), before anything can put it into
  * a link or an error. An `EventSource` has no other way to send a token.
  */
-import { query, text } from "../openapi/description.js";
+import { query, text } from "../openapi/description.ts";
 
 export const tokenParameter = query(
   "access_token",

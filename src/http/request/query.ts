@@ -4,14 +4,14 @@
  * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
  * malformed or out of range, the request is refused, and the error names the parameter.
  */
-import { lastMax, searchOf, withShards } from "../../common/api/keys/keys.js";
-import type { KeyMatch, RecordMatch } from "../../common/api/keys/keys.js";
-import { parseTimestamp } from "../../common/api/time-text.js";
-import type { Consistency, RangeStart } from "../../service/api.js";
-import { parseShards } from "../keys/shards.js";
-import { integer } from "../openapi/description.js";
-import type { IntegerRange } from "../openapi/description.js";
-import { invalid } from "./json-body.js";
+import { lastMax, searchOf, withShards } from "../../common/api/keys/keys.ts";
+import type { KeyMatch, RecordMatch } from "../../common/api/keys/keys.ts";
+import { parseTimestamp } from "../../common/api/time-text.ts";
+import type { Consistency, RangeStart } from "../../service/api.ts";
+import { parseShards } from "../keys/shards.ts";
+import { integer } from "../openapi/description.ts";
+import type { IntegerRange } from "../openapi/description.ts";
+import { invalid } from "./json-body.ts";
 
 /** The parameters of one request. */
 export class Query {

@@ -4,8 +4,8 @@
  *
  * A query can hold a record's key and headers, so the query is never recorded.
  */
-import { parseTraceparent, withState } from "../../common/traceparent.js";
-import type { Exchange } from "../exchange.js";
+import { parseTraceparent, withState } from "../../common/traceparent.ts";
+import type { Exchange } from "../exchange.ts";
 
 /** The fields of a span that describe the route of its request. */
 export interface TracedRoute {

@@ -4,13 +4,13 @@
  * Invariant: a permission that is limited to some keys applies only to routes that read records,
  * and to those in `openToKeys`.
  */
-import { ProglogError } from "../../common/errors.js";
-import { basicPasswordOf, bearerOf } from "../../security/access.js";
-import type { Right } from "../../security/access.js";
-import type { Permissions } from "../../security/permissions.js";
-import { defaultLogName } from "../../state-machine/log-table.js";
-import type { Exchange } from "../exchange.js";
-import { invalid } from "./json-body.js";
+import { ProglogError } from "../../common/errors.ts";
+import { basicPasswordOf, bearerOf } from "../../security/access.ts";
+import type { Right } from "../../security/access.ts";
+import type { Permissions } from "../../security/permissions.ts";
+import { defaultLogName } from "../../state-machine/log-table.ts";
+import type { Exchange } from "../exchange.ts";
+import { invalid } from "./json-body.ts";
 
 /** The fields of a route that say who may use it. */
 export interface GuardedRoute {

@@ -6,8 +6,8 @@
  * they send Sec-Fetch-Site instead, but only to https and loopback addresses. Programs send neither
  * header, or an Origin that no browser could send, and aren't refused.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { Exchange } from "../exchange.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { Exchange } from "../exchange.ts";
 
 /**
  * A sender of CloudEvents webhooks puts its DNS name into Origin. A browser's Origin has a scheme,

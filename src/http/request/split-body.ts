@@ -6,15 +6,15 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { ProglogError } from "../../common/errors.js";
-import type { RecordContent } from "../../common/record.js";
-import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
-import { isUtf16 } from "../../common/text/decode.js";
-import type { Steps } from "../../common/work-budget.js";
-import { contentOf, isJsonType } from "./append-body.js";
-import { tooLarge } from "./body.js";
-import { invalid, scanJsonBody } from "./json-body.js";
-import { isShortJson, scanJson } from "./json-scan.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { RecordContent } from "../../common/record.ts";
+import { withoutByteOrderMark } from "../../common/text/byte-order-mark.ts";
+import { isUtf16 } from "../../common/text/decode.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import { contentOf, isJsonType } from "./append-body.ts";
+import { tooLarge } from "./body.ts";
+import { invalid, scanJsonBody } from "./json-body.ts";
+import { isShortJson, scanJson } from "./json-scan.ts";
 
 export const bodyModes = ["raw", "lines", "array"] as const;
 export type BodyMode = (typeof bodyModes)[number];

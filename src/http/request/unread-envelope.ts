@@ -4,11 +4,11 @@
  *
  * This check scans only the bodies that look like an Append.
  */
-import { ProglogError } from "../../common/errors.js";
-import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
-import type { Steps } from "../../common/work-budget.js";
-import { fieldNames } from "./append-body.js";
-import { scanJson } from "./json-scan.js";
+import { ProglogError } from "../../common/errors.ts";
+import { withoutByteOrderMark } from "../../common/text/byte-order-mark.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import { fieldNames } from "./append-body.ts";
+import { scanJson } from "./json-scan.ts";
 
 /** No type, or one that programs send if their user doesn't name one. */
 const defaultType =

@@ -6,12 +6,12 @@
  * temporary error, the answer must still have the status 200. And the event source must get an id
  * before the first record, so that it can continue from there.
  */
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogService, RangeStart, StreamRequest } from "../../service/api.js";
-import type { Delivery } from "../../service/records/tails.js";
-import { waitFor } from "../../service/waiting.js";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogService, RangeStart, StreamRequest } from "../../service/api.ts";
+import type { Delivery } from "../../service/records/tails.ts";
+import { waitFor } from "../../service/waiting.ts";
 
 /** The pause before the log is read again after a temporary error. */
 const pauseMs = 500;

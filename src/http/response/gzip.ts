@@ -8,9 +8,9 @@ import type { IncomingMessage } from "node:http";
 import { promisify } from "node:util";
 import { constants, gzip } from "node:zlib";
 
-import { Semaphore } from "../../common/semaphore.js";
-import { isFromProxy } from "../request/proxy.js";
-import { gzipPreference } from "../request/accept.js";
+import { Semaphore } from "../../common/semaphore.ts";
+import { isFromProxy } from "../request/proxy.ts";
+import { gzipPreference } from "../request/accept.ts";
 
 /** A shorter answer fits one packet anyway. */
 export const gzipBytesMin = 1400;

@@ -4,7 +4,7 @@
  * The answer must never reveal a stack, a path or a cause, only the ProglogError's own text and
  * fields.
  */
-import type { ProglogError } from "../../common/errors.js";
+import type { ProglogError } from "../../common/errors.ts";
 
 export const problemContentType = "application/problem+json";
 

@@ -7,13 +7,13 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import type { RecordHeader } from "../../common/api/record-details.js";
-import { isStub } from "../../common/api/cleaning/removal.js";
-import type { Steps } from "../../common/work-budget.js";
-import { listedWork, recordWork } from "../../common/record.js";
-import type { LogRecord } from "../../common/record.js";
-import { scanJson, scanJsonAtOnce } from "../request/json-scan.js";
-import type { JsonFault } from "../request/json-scan.js";
+import type { RecordHeader } from "../../common/api/record-details.ts";
+import { isStub } from "../../common/api/cleaning/removal.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import { listedWork, recordWork } from "../../common/record.ts";
+import type { LogRecord } from "../../common/record.ts";
+import { scanJson, scanJsonAtOnce } from "../request/json-scan.ts";
+import type { JsonFault } from "../request/json-scan.ts";
 
 /** The bytes of a value that are converted in one step. Base64 needs a multiple of 3. */
 const pieceBytes = 96 * 1024;

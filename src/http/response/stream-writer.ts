@@ -7,15 +7,15 @@
  * is a comment. In NDJSON it is a space, because JSON allows spaces before a value, while an empty
  * line would break readers that parse each line.
  */
-import type { RecordMatch } from "../../common/api/keys/keys.js";
-import type { Timer } from "../../common/clock.js";
-import type { ProglogError } from "../../common/errors.js";
-import { batchWork, decodeBatch, slicesOf } from "../../common/record.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { Encoder, Round } from "../../service/records/tails.js";
-import type { Exchange } from "../exchange.js";
-import { problemAnswer } from "./problem.js";
-import { isLarge, joinInSteps, recordJson, recordJsonInSteps } from "./representation.js";
+import type { RecordMatch } from "../../common/api/keys/keys.ts";
+import type { Timer } from "../../common/clock.ts";
+import type { ProglogError } from "../../common/errors.ts";
+import { batchWork, decodeBatch, slicesOf } from "../../common/record.ts";
+import type { LogRecord, RecordBatch } from "../../common/record.ts";
+import type { Encoder, Round } from "../../service/records/tails.ts";
+import type { Exchange } from "../exchange.ts";
+import { problemAnswer } from "./problem.ts";
+import { isLarge, joinInSteps, recordJson, recordJsonInSteps } from "./representation.ts";
 
 export type StreamType = "application/x-ndjson" | "text/event-stream";
 

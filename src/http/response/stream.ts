@@ -5,29 +5,29 @@
  * its end never looks complete. With NDJSON, the connection is cut, not closed. With server-sent
  * events, the last event says why the stream ends.
  */
-import { resumed as resumedMatch, withoutShards } from "../../common/api/keys/keys.js";
-import type { Timer } from "../../common/clock.js";
-import { ProglogError, stopping } from "../../common/errors.js";
-import { decodeBatch, slicesOf, timestampOf } from "../../common/record.js";
-import type { RangeStart } from "../../service/api.js";
-import { offsetAt, streamTo } from "../../service/keys/search.js";
-import { kindOfRead } from "../../service/records/stream-permits.js";
-import type { StreamKind } from "../../service/records/stream-permits.js";
-import { batchesOf, Round } from "../../service/records/tails.js";
-import type { Delivery } from "../../service/records/tails.js";
-import { clientGone } from "../exchange.js";
-import type { Exchange } from "../exchange.js";
-import { integer } from "../openapi/description.js";
-import { invalid } from "../request/json-body.js";
-import { parseInteger, Query } from "../request/query.js";
-import { traceIdOf } from "../request/request-span.js";
-import { mayMissKeys } from "../keys/missing-keys.js";
-import { rangeStart } from "../routes/range-start.js";
-import { eventBatches } from "./event-source.js";
-import type { EventSourceRequest, StreamStart } from "./event-source.js";
-import { isLarge } from "./representation.js";
-import { problemEvent, sliceCount, StreamWriter } from "./stream-writer.js";
-import type { StreamType } from "./stream-writer.js";
+import { resumed as resumedMatch, withoutShards } from "../../common/api/keys/keys.ts";
+import type { Timer } from "../../common/clock.ts";
+import { ProglogError, stopping } from "../../common/errors.ts";
+import { decodeBatch, slicesOf, timestampOf } from "../../common/record.ts";
+import type { RangeStart } from "../../service/api.ts";
+import { offsetAt, streamTo } from "../../service/keys/search.ts";
+import { kindOfRead } from "../../service/records/stream-permits.ts";
+import type { StreamKind } from "../../service/records/stream-permits.ts";
+import { batchesOf, Round } from "../../service/records/tails.ts";
+import type { Delivery } from "../../service/records/tails.ts";
+import { clientGone } from "../exchange.ts";
+import type { Exchange } from "../exchange.ts";
+import { integer } from "../openapi/description.ts";
+import { invalid } from "../request/json-body.ts";
+import { parseInteger, Query } from "../request/query.ts";
+import { traceIdOf } from "../request/request-span.ts";
+import { mayMissKeys } from "../keys/missing-keys.ts";
+import { rangeStart } from "../routes/range-start.ts";
+import { eventBatches } from "./event-source.ts";
+import type { EventSourceRequest, StreamStart } from "./event-source.ts";
+import { isLarge } from "./representation.ts";
+import { problemEvent, sliceCount, StreamWriter } from "./stream-writer.ts";
+import type { StreamType } from "./stream-writer.ts";
 
 const streamNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "follow", "consistency"],

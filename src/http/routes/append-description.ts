@@ -2,11 +2,11 @@
  * The OpenAPI description of POST /Data, and the permission that it needs. The code that serves it
  * is in append-routes.ts.
  */
-import { integer, json, query, schema, text } from "../openapi/description.js";
-import { delayMs, jobRules, producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
-import { idempotencyKey } from "../request/append-producer.js";
-import { ingestParameters } from "../request/ingest-request.js";
-import type { Route } from "./route-table.js";
+import { integer, json, query, schema, text } from "../openapi/description.ts";
+import { delayMs, jobRules, producerId, timeoutMs, writeConcern } from "../openapi/schemas.ts";
+import { idempotencyKey } from "../request/append-producer.ts";
+import { ingestParameters } from "../request/ingest-request.ts";
+import type { Route } from "./route-table.ts";
 
 const location = {
   Location: { description: "The address of the first record", schema: text },

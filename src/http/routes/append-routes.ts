@@ -4,20 +4,20 @@
  * The number of appends in flight is limited (append-slots.ts). An append takes its slot only when
  * its body has arrived, so that slow senders don't occupy slots.
  */
-import { finish } from "../../common/work-budget.js";
-import type { Steps } from "../../common/work-budget.js";
-import type { Exchange } from "../exchange.js";
-import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.js";
-import type { ParsedAppend } from "../request/append-body.js";
-import { idempotencyKeyOf } from "../request/append-producer.js";
-import type { AppendSlots } from "../request/append-slots.js";
-import { Body } from "../request/body.js";
-import { invalid } from "../request/json-body.js";
-import { isFromProxy } from "../request/proxy.js";
-import { refuseQuery } from "../request/query.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
-import { mayBeEnvelope, refuseEnvelope } from "../request/unread-envelope.js";
-import { appendDescription } from "./append-description.js";
+import { finish } from "../../common/work-budget.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import type { Exchange } from "../exchange.ts";
+import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.ts";
+import type { ParsedAppend } from "../request/append-body.ts";
+import { idempotencyKeyOf } from "../request/append-producer.ts";
+import type { AppendSlots } from "../request/append-slots.ts";
+import { Body } from "../request/body.ts";
+import { invalid } from "../request/json-body.ts";
+import { isFromProxy } from "../request/proxy.ts";
+import { refuseQuery } from "../request/query.ts";
+import { refuseOtherOrigin } from "../request/same-origin.ts";
+import { mayBeEnvelope, refuseEnvelope } from "../request/unread-envelope.ts";
+import { appendDescription } from "./append-description.ts";
 import {
   answerAppend,
   isParsing,
@@ -25,9 +25,9 @@ import {
   prepare,
   produce,
   withAdvice,
-} from "./append-steps.js";
-import { serveIngest } from "./ingest-append.js";
-import type { Route } from "./route-table.js";
+} from "./append-steps.ts";
+import { serveIngest } from "./ingest-append.ts";
+import type { Route } from "./route-table.ts";
 
 /** A body up to this size is parsed without yielding to the event loop. */
 const smallBodyBytes = 16 * 1024;

@@ -2,16 +2,16 @@
  * /cluster and below: who is in the cluster, and changes to it. Any node or gateway takes a change,
  * and passes it on to the leader.
  */
-import type { AddedMember } from "../../common/api/cluster-change.js";
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import type { ClusterService, MemberStatus } from "../../service/api.js";
-import { integer, json, query, schema } from "../openapi/description.js";
-import { invalid } from "../request/json-body.js";
-import { Query } from "../request/query.js";
-import { jsonRoute } from "./json-route.js";
-import type { Route } from "./route-table.js";
-import { ticketParameter } from "./ticket-routes.js";
+import type { AddedMember } from "../../common/api/cluster-change.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import type { ClusterService, MemberStatus } from "../../service/api.ts";
+import { integer, json, query, schema } from "../openapi/description.ts";
+import { invalid } from "../request/json-body.ts";
+import { Query } from "../request/query.ts";
+import { jsonRoute } from "./json-route.ts";
+import type { Route } from "./route-table.ts";
+import { ticketParameter } from "./ticket-routes.ts";
 
 const eventsLimit = { type: "integer", minimum: 1, maximum: 1000, default: 100 } as const;
 /** Matches `host:port`. The host is a name, an IPv4 address, or an IPv6 address in brackets. */

@@ -9,11 +9,11 @@ import { createHash } from "node:crypto";
 import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
 
-import { ProglogError } from "../../common/errors.js";
-import { dashboardAssets } from "../../gen/dashboard-assets.js";
-import type { Exchange } from "../exchange.js";
-import { json, objectOf, text } from "../openapi/description.js";
-import type { Route } from "./route-table.js";
+import { ProglogError } from "../../common/errors.ts";
+import { dashboardAssets } from "../../gen/dashboard-assets.ts";
+import type { Exchange } from "../exchange.ts";
+import { json, objectOf, text } from "../openapi/description.ts";
+import type { Route } from "./route-table.ts";
 
 const pageName = "index.html";
 

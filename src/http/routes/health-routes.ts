@@ -4,11 +4,11 @@
  * Liveness must never depend on the cluster. Otherwise, an orchestrator would restart healthy nodes
  * because others are down.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { LogScope } from "../../security/log-scope.js";
-import { json, query, schema, text } from "../openapi/description.js";
-import { problemAnswer } from "../response/problem.js";
-import type { Route } from "./route-table.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogScope } from "../../security/log-scope.ts";
+import { json, query, schema, text } from "../openapi/description.ts";
+import { problemAnswer } from "../response/problem.ts";
+import type { Route } from "./route-table.ts";
 
 const live: Route = {
   method: "GET",

@@ -2,15 +2,15 @@
  * POST /Data with `?body=`, for webhooks and log shippers (ADR-0114). Such senders may follow no
  * redirect and never retry, so the server relays their appends, and retries during an election.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { AppendRequest } from "../../service/api.js";
-import { waitFor } from "../../service/waiting.js";
-import type { Exchange } from "../exchange.js";
-import type { AppendSlots } from "../request/append-slots.js";
-import { IngestRequest } from "../request/ingest-request.js";
-import { answerAppend, parseInOrder, prepare, produce, withAdvice } from "./append-steps.js";
-import { retryDuringElection, withStoredHeaders } from "./ingest-retries.js";
-import type { Borrower } from "./lent-appends.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { AppendRequest } from "../../service/api.ts";
+import { waitFor } from "../../service/waiting.ts";
+import type { Exchange } from "../exchange.ts";
+import type { AppendSlots } from "../request/append-slots.ts";
+import { IngestRequest } from "../request/ingest-request.ts";
+import { answerAppend, parseInOrder, prepare, produce, withAdvice } from "./append-steps.ts";
+import { retryDuringElection, withStoredHeaders } from "./ingest-retries.ts";
+import type { Borrower } from "./lent-appends.ts";
 
 /** Serves an append with `?body=`. It holds its slot and memory while it waits for a leader. */
 export async function serveIngest(exchange: Exchange, slots: AppendSlots): Promise<void> {

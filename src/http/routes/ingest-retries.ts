@@ -4,14 +4,14 @@
  *
  * Invariant: after a try that may have been applied, no error claims that the append wasn't.
  */
-import { sleep } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import { callWork } from "../../common/work-budget.js";
-import type { AppendRequest } from "../../service/api.js";
-import type { Exchange } from "../exchange.js";
-import type { IngestRequest } from "../request/ingest-request.js";
-import { tryMsMin } from "./lent-appends.js";
+import { sleep } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import { callWork } from "../../common/work-budget.ts";
+import type { AppendRequest } from "../../service/api.ts";
+import type { Exchange } from "../exchange.ts";
+import type { IngestRequest } from "../request/ingest-request.ts";
+import { tryMsMin } from "./lent-appends.ts";
 
 /** GitHub waits 10 s for an answer. */
 const leaderWaitMsMax = 8000;

@@ -3,17 +3,17 @@
  *
  * A log's records have the same routes as those of the default log at /Data.
  */
-import type { SettingName } from "../../common/api/log-settings.js";
-import type { ErrorCode } from "../../common/errors.js";
-import { integer, json, logId, query, schema, text } from "../openapi/description.js";
-import { localSettingSchemas } from "../bucket/offloading-schemas.js";
-import { removalSettingSchemas } from "../cleaning/removal-schemas.js";
-import { appendRoutes } from "./append-routes.js";
-import { jsonRoute } from "./json-route.js";
-import { outcomeRoutes } from "./outcome-routes.js";
-import { readRoutes } from "./read-routes.js";
-import type { Route } from "./route-table.js";
-import { ticketParameter } from "./ticket-routes.js";
+import type { SettingName } from "../../common/api/log-settings.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import { integer, json, logId, query, schema, text } from "../openapi/description.ts";
+import { localSettingSchemas } from "../bucket/offloading-schemas.ts";
+import { removalSettingSchemas } from "../cleaning/removal-schemas.ts";
+import { appendRoutes } from "./append-routes.ts";
+import { jsonRoute } from "./json-route.ts";
+import { outcomeRoutes } from "./outcome-routes.ts";
+import { readRoutes } from "./read-routes.ts";
+import type { Route } from "./route-table.ts";
+import { ticketParameter } from "./ticket-routes.ts";
 
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000, default: 1000 } as const;
 const idParameter = query("id", logId.description, logId);

@@ -5,25 +5,25 @@
  * To do that, the request uses up the append's sequence permanently. So a request that nobody chose
  * to make, such as a browser's prefetch or a link checker's HEAD, must never reach the log.
  */
-import { operations } from "../../common/api/operations.js";
-import { ProglogError } from "../../common/errors.js";
-import type { AppendOutcome } from "../../service/api.js";
-import type { ProducerSequence } from "../../service/records/producer.js";
-import type { Exchange } from "../exchange.js";
-import { integer, json, query, schema } from "../openapi/description.js";
-import { producerId } from "../openapi/schemas.js";
+import { operations } from "../../common/api/operations.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { AppendOutcome } from "../../service/api.ts";
+import type { ProducerSequence } from "../../service/records/producer.ts";
+import type { Exchange } from "../exchange.ts";
+import { integer, json, query, schema } from "../openapi/description.ts";
+import { producerId } from "../openapi/schemas.ts";
 import {
   idempotencyKey,
   idempotencyKeyOf,
   producerOfFields,
   producerOfQuery,
-} from "../request/append-producer.js";
-import { readBody } from "../request/body.js";
-import { invalid, parseJsonObject, refuseUnknownFields } from "../request/json-body.js";
-import { Query, refuseQuery } from "../request/query.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
-import { timestampText } from "../response/representation.js";
-import type { Route } from "./route-table.js";
+} from "../request/append-producer.ts";
+import { readBody } from "../request/body.ts";
+import { invalid, parseJsonObject, refuseUnknownFields } from "../request/json-body.ts";
+import { Query, refuseQuery } from "../request/query.ts";
+import { refuseOtherOrigin } from "../request/same-origin.ts";
+import { timestampText } from "../response/representation.ts";
+import type { Route } from "./route-table.ts";
 
 const bodyBytesMax = 64 * 1024;
 const names: ReadonlySet<string> = new Set(["producerId", "sequence"]);

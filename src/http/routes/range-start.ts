@@ -2,11 +2,11 @@
  * Finds out where a page or a stream starts: at the parameter `from`, or at the offset of one of
  * the log's cursors.
  */
-import { refuseUnixTime } from "../../common/api/unix-time.js";
-import type { RangeStart } from "../../service/api.js";
-import type { Exchange } from "../exchange.js";
-import { invalid } from "../request/json-body.js";
-import type { Query } from "../request/query.js";
+import { refuseUnixTime } from "../../common/api/unix-time.ts";
+import type { RangeStart } from "../../service/api.ts";
+import type { Exchange } from "../exchange.ts";
+import { invalid } from "../request/json-body.ts";
+import type { Query } from "../request/query.ts";
 
 /** @throws ProglogError `invalid-request`, `unknown-cursor`, `cannot-confirm`. */
 export async function rangeStart(exchange: Exchange, given: Query): Promise<RangeStart> {

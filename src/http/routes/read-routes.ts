@@ -5,34 +5,34 @@
  * record with the node before each use. Nothing replaces a record, but retention, compaction or an
  * erasure may remove it, and a new cluster may get the same address.
  */
-import { containsBytesMax, lastMax } from "../../common/api/keys/keys.js";
-import { isStub } from "../../common/api/cleaning/removal.js";
-import { finish } from "../../common/work-budget.js";
-import type { Steps } from "../../common/work-budget.js";
-import { recordWork } from "../../common/record.js";
-import type { LogRecord } from "../../common/record.js";
-import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
-import { searchPage } from "../../service/keys/search.js";
-import type { SearchPage } from "../../service/keys/search.js";
-import { largeAnswerBytes } from "../exchange.js";
-import type { Exchange } from "../exchange.js";
-import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
-import { preferredType } from "../request/accept.js";
-import { invalid } from "../request/json-body.js";
-import { checkOwnQuery, checkOwnRecord, ownPage } from "../keys/access.js";
-import { tokenParameter } from "../request/query-token.js";
-import { Query } from "../request/query.js";
+import { containsBytesMax, lastMax } from "../../common/api/keys/keys.ts";
+import { isStub } from "../../common/api/cleaning/removal.ts";
+import { finish } from "../../common/work-budget.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import { recordWork } from "../../common/record.ts";
+import type { LogRecord } from "../../common/record.ts";
+import type { Consistency, ListPage, ListRequest } from "../../service/api.ts";
+import { searchPage } from "../../service/keys/search.ts";
+import type { SearchPage } from "../../service/keys/search.ts";
+import { largeAnswerBytes } from "../exchange.ts";
+import type { Exchange } from "../exchange.ts";
+import { integer, json, query, schema, text, timestamp } from "../openapi/description.ts";
+import { preferredType } from "../request/accept.ts";
+import { invalid } from "../request/json-body.ts";
+import { checkOwnQuery, checkOwnRecord, ownPage } from "../keys/access.ts";
+import { tokenParameter } from "../request/query-token.ts";
+import { Query } from "../request/query.ts";
 import {
   isLarge,
   joinInSteps,
   recordHeaders,
   recordJson,
   recordJsonInSteps,
-} from "../response/representation.js";
-import { serveStream } from "../response/stream.js";
-import { mayMissKeys } from "../keys/missing-keys.js";
-import { rangeStart } from "./range-start.js";
-import type { Route } from "./route-table.js";
+} from "../response/representation.ts";
+import { serveStream } from "../response/stream.ts";
+import { mayMissKeys } from "../keys/missing-keys.ts";
+import { rangeStart } from "./range-start.ts";
+import type { Route } from "./route-table.ts";
 
 const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
 const pageNames: ReadonlySet<string> = new Set([

@@ -5,14 +5,14 @@
  * exactly, except for segments that are parameters. HEAD has the same handler as GET, and the
  * exchange leaves out the body.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import { checkClusterId } from "../../service/cluster/cluster-id-check.js";
-import type { Exchange } from "../exchange.js";
-import { OtherKeyError } from "../keys/access.js";
-import { traceRequest } from "../request/request-span.js";
-import { checkAccess } from "../request/route-access.js";
-import type { GuardedRoute } from "../request/route-access.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import { checkClusterId } from "../../service/cluster/cluster-id-check.ts";
+import type { Exchange } from "../exchange.ts";
+import { OtherKeyError } from "../keys/access.ts";
+import { traceRequest } from "../request/request-span.ts";
+import { checkAccess } from "../request/route-access.ts";
+import type { GuardedRoute } from "../request/route-access.ts";
 
 export type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 

@@ -3,25 +3,25 @@
  *
  * To add a route, define it next to its handler, and add it to that file's list of routes.
  */
-import { json } from "../openapi/description.js";
-import { openApiOf } from "../openapi/openapi.js";
-import { appendRoutes } from "./append-routes.js";
-import { atomicRoute } from "../transactions/atomic-routes.js";
-import { seriesRoute } from "./series-routes.js";
-import { clusterRoutes } from "./cluster-routes.js";
-import { cursorRoutes } from "../cursors/routes.js";
-import { dashboardRoutes } from "./dashboard-routes.js";
-import { healthRoutes } from "./health-routes.js";
-import { keyRoutes } from "../keys/routes.js";
-import { logRoutes } from "./log-routes.js";
-import { outcomeRoutes } from "./outcome-routes.js";
-import { queueRoutes } from "../queues/routes.js";
-import { readRoutes } from "./read-routes.js";
-import { removalRoutes } from "../cleaning/removal-routes.js";
-import type { Route } from "./route-table.js";
-import { scheduleRoutes } from "../queues/schedule-routes.js";
-import { ticketRoute } from "./ticket-routes.js";
-import { topicRoutes } from "../kafka/topic-routes.js";
+import { json } from "../openapi/description.ts";
+import { openApiOf } from "../openapi/openapi.ts";
+import { appendRoutes } from "./append-routes.ts";
+import { atomicRoute } from "../transactions/atomic-routes.ts";
+import { seriesRoute } from "./series-routes.ts";
+import { clusterRoutes } from "./cluster-routes.ts";
+import { cursorRoutes } from "../cursors/routes.ts";
+import { dashboardRoutes } from "./dashboard-routes.ts";
+import { healthRoutes } from "./health-routes.ts";
+import { keyRoutes } from "../keys/routes.ts";
+import { logRoutes } from "./log-routes.ts";
+import { outcomeRoutes } from "./outcome-routes.ts";
+import { queueRoutes } from "../queues/routes.ts";
+import { readRoutes } from "./read-routes.ts";
+import { removalRoutes } from "../cleaning/removal-routes.ts";
+import type { Route } from "./route-table.ts";
+import { scheduleRoutes } from "../queues/schedule-routes.ts";
+import { ticketRoute } from "./ticket-routes.ts";
+import { topicRoutes } from "../kafka/topic-routes.ts";
 
 const self: Route = {
   method: "GET",

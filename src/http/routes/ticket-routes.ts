@@ -2,9 +2,9 @@
  * /ticket, which issues tickets, and the parameter that passes one with a change. A ticket keeps a
  * delayed request from undoing a later change (service/tickets.ts).
  */
-import { integer, json, objectOf, query, text } from "../openapi/description.js";
-import { jsonRoute } from "./json-route.js";
-import type { Route } from "./route-table.js";
+import { integer, json, objectOf, query, text } from "../openapi/description.ts";
+import { jsonRoute } from "./json-route.ts";
+import type { Route } from "./route-table.ts";
 
 export const ticketParameter = query(
   "ticket",

@@ -2,9 +2,9 @@
  * The schemas of an atomic append. Its fields are those of a plain append.
  * The parser takes the names of the fields from here, so the two can't differ.
  */
-import { atomicPartsMax } from "../../common/api/transactions/atomic.js";
-import { integer, logId, objectOf, text, timestamp } from "../openapi/description.js";
-import { schemas } from "../openapi/schemas.js";
+import { atomicPartsMax } from "../../common/api/transactions/atomic.ts";
+import { integer, logId, objectOf, text, timestamp } from "../openapi/description.ts";
+import { schemas } from "../openapi/schemas.ts";
 
 const { properties: plain, oneOf, dependentRequired } = schemas.Append;
 

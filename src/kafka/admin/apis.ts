@@ -3,17 +3,17 @@
  *
  * Every node takes them, and passes changes on to the leader.
  */
-import type { Api } from "../api.js";
-import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";
-import { describeLogDirsApi, metadataApis } from "./metadata.js";
-import type { AdminParts } from "./parts.js";
+import type { Api } from "../api.ts";
+import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.ts";
+import { describeLogDirsApi, metadataApis } from "./metadata.ts";
+import type { AdminParts } from "./parts.ts";
 import {
   createPartitionsApi,
   createTopicsApi,
   deleteRecordsApi,
   deleteTopicsApi,
-} from "./topics.js";
-import { unsupportedApis } from "./unsupported.js";
+} from "./topics.ts";
+import { unsupportedApis } from "./unsupported.ts";
 
 export function adminApis(parts: AdminParts): readonly Api[] {
   const others = [

@@ -8,13 +8,13 @@
  * | AlterConfigs            | 2 the flexible layout                                             |
  * | IncrementalAlterConfigs | 1 the flexible layout                                             |
  */
-import { everyLog } from "../../security/log-scope.js";
-import { configBytesMax, stampOf } from "../../service/kafka/topics.js";
-import { api } from "../api.js";
-import type { Api, KafkaCall } from "../api.js";
-import { waitForLeader } from "../leader-wait.js";
-import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
-import type { Failure } from "../wire/codes.js";
+import { everyLog } from "../../security/log-scope.ts";
+import { configBytesMax, stampOf } from "../../service/kafka/topics.ts";
+import { api } from "../api.ts";
+import type { Api, KafkaCall } from "../api.ts";
+import { waitForLeader } from "../leader-wait.ts";
+import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.ts";
+import type { Failure } from "../wire/codes.ts";
 import {
   boolean,
   fixed,
@@ -27,12 +27,12 @@ import {
   string,
   struct,
   until,
-} from "../wire/types.js";
-import type { ValueOf } from "../wire/types.js";
-import { audited, catchUp, checkTopic, mapChanges, mapEach, unknownTopic } from "./parts.js";
-import { localNames } from "./local-limits.js";
-import type { AdminParts } from "./parts.js";
-import { itemsOf, typeOf, types } from "./setting-rules.js";
+} from "../wire/types.ts";
+import type { ValueOf } from "../wire/types.ts";
+import { audited, catchUp, checkTopic, mapChanges, mapEach, unknownTopic } from "./parts.ts";
+import { localNames } from "./local-limits.ts";
+import type { AdminParts } from "./parts.ts";
+import { itemsOf, typeOf, types } from "./setting-rules.ts";
 import {
   configOf,
   policyName,
@@ -41,8 +41,8 @@ import {
   describeTopic,
   topicDefaults,
   topicSettings,
-} from "./settings.js";
-import type { Change, Config, Setting } from "./settings.js";
+} from "./settings.ts";
+import type { Change, Config, Setting } from "./settings.ts";
 
 const resourceTypes = { topic: 2, broker: 4 };
 const operations = { set: 0, delete: 1, append: 2, subtract: 3 };

@@ -4,8 +4,8 @@
  * Invariant: stored text alone never starts offloading. A stored topic may have the text of these
  * settings without the limits. They take effect when one of them is set again.
  */
-import type { Topic } from "../../service/kafka/topics.js";
-import { valueOf } from "./setting-rules.js";
+import type { Topic } from "../../service/kafka/topics.ts";
+import { valueOf } from "./setting-rules.ts";
 
 type Config = Topic["config"];
 type Limits = Pick<Topic, "localBytes" | "localMs">;

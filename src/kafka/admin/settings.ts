@@ -8,15 +8,15 @@
  * every record. Such a topic isn't compacted until its policy is set again. It still reports the
  * policy, because Kafka Connect won't start without it.
  */
-import { removalDefaults } from "../../common/api/cleaning/removal.js";
-import { quorumCount } from "../../raft/index.js";
-import type { Topic, TopicSettings } from "../../service/kafka/topics.js";
-import { formatAddress } from "../../wire/addresses.js";
-import type { KafkaLimits } from "../api.js";
-import { KafkaError } from "../wire/codes.js";
-import { localDefaults, localLimitsOf, withLocalLimits } from "./local-limits.js";
-import type { AdminParts } from "./parts.js";
-import { faultOf, itemsOf, typeOf, types, usualValues, valueOf } from "./setting-rules.js";
+import { removalDefaults } from "../../common/api/cleaning/removal.ts";
+import { quorumCount } from "../../raft/index.ts";
+import type { Topic, TopicSettings } from "../../service/kafka/topics.ts";
+import { formatAddress } from "../../wire/addresses.ts";
+import type { KafkaLimits } from "../api.ts";
+import { KafkaError } from "../wire/codes.ts";
+import { localDefaults, localLimitsOf, withLocalLimits } from "./local-limits.ts";
+import type { AdminParts } from "./parts.ts";
+import { faultOf, itemsOf, typeOf, types, usualValues, valueOf } from "./setting-rules.ts";
 
 export type Config = Topic["config"];
 type Retention = Pick<Topic, "retentionBytes" | "retentionMs">;

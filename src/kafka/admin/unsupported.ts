@@ -9,10 +9,10 @@
  * | DescribeClientQuotas, AlterClientQuotas | 1 the flexible layout                         |
  * | ElectLeaders                            | 1 the kind of election, 2 the flexible layout |
  */
-import { api } from "../api.js";
-import type { Api } from "../api.js";
-import { codes, noFailure } from "../wire/codes.js";
-import type { CodeName, Failure } from "../wire/codes.js";
+import { api } from "../api.ts";
+import type { Api } from "../api.ts";
+import { codes, noFailure } from "../wire/codes.ts";
+import type { CodeName, Failure } from "../wire/codes.ts";
 import {
   boolean,
   bytes,
@@ -26,7 +26,7 @@ import {
   since,
   string,
   struct,
-} from "../wire/types.js";
+} from "../wire/types.ts";
 
 const throttleTimeMs = fixed(int32);
 const timeoutMs = fixed(int32);

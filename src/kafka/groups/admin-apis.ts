@@ -4,15 +4,15 @@
  * A group exists while the coordinator remembers members, or while it has committed offsets. A
  * caller that may only use some logs sees only groups that work on those logs.
  */
-import { topicOf } from "../../common/api/log-description.js";
-import type { Right } from "../../security/access.js";
-import type { StoredOffset } from "../../service/kafka/group-offsets.js";
-import { api, fullScanWork } from "../api.js";
-import type { Api, KafkaCall, Leadership } from "../api.js";
-import { waitForLeader } from "../leader-wait.js";
-import type { LeaderWaitParts } from "../leader-wait.js";
-import { KafkaError, codes } from "../wire/codes.js";
-import { allowedOperations, operationsNotAsked } from "../wire/operations.js";
+import { topicOf } from "../../common/api/log-description.ts";
+import type { Right } from "../../security/access.ts";
+import type { StoredOffset } from "../../service/kafka/group-offsets.ts";
+import { api, fullScanWork } from "../api.ts";
+import type { Api, KafkaCall, Leadership } from "../api.ts";
+import { waitForLeader } from "../leader-wait.ts";
+import type { LeaderWaitParts } from "../leader-wait.ts";
+import { KafkaError, codes } from "../wire/codes.ts";
+import { allowedOperations, operationsNotAsked } from "../wire/operations.ts";
 import {
   boolean,
   bytes,
@@ -24,10 +24,10 @@ import {
   since,
   string,
   struct,
-} from "../wire/types.js";
-import { codeAfter, codeOf, reserveFor } from "./answers.js";
-import type { GroupsParts } from "./answers.js";
-import type { Group } from "./group.js";
+} from "../wire/types.ts";
+import { codeAfter, codeOf, reserveFor } from "./answers.ts";
+import type { GroupsParts } from "./answers.ts";
+import type { Group } from "./group.ts";
 
 /** The offsets of the wanted groups; empty if the leader couldn't confirm them. */
 interface OffsetScan {

@@ -2,10 +2,10 @@
  * The steps that the handlers of groups share: choosing an error's code, and keeping an answer
  * within the node's memory.
  */
-import type { GroupOffsets } from "../../service/kafka/group-offsets.js";
-import type { KafkaCall } from "../api.js";
-import { codes, failureOf } from "../wire/codes.js";
-import type { Coordinator } from "./coordinator.js";
+import type { GroupOffsets } from "../../service/kafka/group-offsets.ts";
+import type { KafkaCall } from "../api.ts";
+import { codes, failureOf } from "../wire/codes.ts";
+import type { Coordinator } from "./coordinator.ts";
 
 export interface GroupsParts {
   readonly coordinator: Coordinator;

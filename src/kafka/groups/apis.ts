@@ -3,15 +3,15 @@
  * Only the leader serves them. Clients send FindCoordinator and ListGroups to any broker, and all
  * others to the coordinator that FindCoordinator has named.
  */
-import type { GroupOffsets } from "../../service/kafka/group-offsets.js";
-import type { Topics } from "../../service/kafka/topics.js";
-import type { Api, ApiParts } from "../api.js";
-import type { LeaderWaitParts } from "../leader-wait.js";
-import { deleteGroups, describeGroups, listGroups } from "./admin-apis.js";
-import { Coordinator } from "./coordinator.js";
-import type { GroupLimits } from "./coordinator.js";
-import { findCoordinator, heartbeat, joinGroup, leaveGroup, syncGroup } from "./member-apis.js";
-import { offsetCommit, offsetDelete, offsetFetch } from "./offset-apis.js";
+import type { GroupOffsets } from "../../service/kafka/group-offsets.ts";
+import type { Topics } from "../../service/kafka/topics.ts";
+import type { Api, ApiParts } from "../api.ts";
+import type { LeaderWaitParts } from "../leader-wait.ts";
+import { deleteGroups, describeGroups, listGroups } from "./admin-apis.ts";
+import { Coordinator } from "./coordinator.ts";
+import type { GroupLimits } from "./coordinator.ts";
+import { findCoordinator, heartbeat, joinGroup, leaveGroup, syncGroup } from "./member-apis.ts";
+import { offsetCommit, offsetDelete, offsetFetch } from "./offset-apis.ts";
 
 export interface GroupServices {
   readonly logs: LeaderWaitParts["services"]["logs"];

@@ -5,8 +5,8 @@
  *
  * Version 1 adds a subscription by a regular expression.
  */
-import { api } from "../api.js";
-import { codes } from "../wire/codes.js";
+import { api } from "../api.ts";
+import { codes } from "../wire/codes.ts";
 import {
   fixed,
   int16,
@@ -19,7 +19,7 @@ import {
   string,
   struct,
   uuid,
-} from "../wire/types.js";
+} from "../wire/types.ts";
 
 export const consumerGroupHeartbeat = api({
   key: 68,

@@ -2,10 +2,10 @@
  * Turns a group into the rows of the state machine's table, and back. Rows are stored as JSON, so
  * they hold bytes in base64.
  */
-import type { StoredGroup } from "../../state-machine/kafka/group-table.js";
-import type { GroupMemberRow } from "../../storage/checkpoint/rows.js";
-import type { AssignedMember, GroupMetadata } from "./group.js";
-import { copyOf, withBytes } from "./member.js";
+import type { StoredGroup } from "../../state-machine/kafka/group-table.ts";
+import type { GroupMemberRow } from "../../storage/checkpoint/rows.ts";
+import type { AssignedMember, GroupMetadata } from "./group.ts";
+import { copyOf, withBytes } from "./member.ts";
 
 export function rowOf(group: string, { id, profile, assignment }: AssignedMember): GroupMemberRow {
   const { protocolType: _type, bytes: _bytes, protocols, topics, ...rest } = profile;

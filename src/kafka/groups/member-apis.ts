@@ -2,10 +2,10 @@
  * The APIs with which members find the coordinator, join a group, stay in it and leave it. The
  * coordinator answers a member only once its group is saved (coordinator.ts).
  */
-import { api } from "../api.js";
-import type { Api, Leadership } from "../api.js";
-import { codes, noFailure } from "../wire/codes.js";
-import type { CodeName, Failure } from "../wire/codes.js";
+import { api } from "../api.ts";
+import type { Api, Leadership } from "../api.ts";
+import { codes, noFailure } from "../wire/codes.ts";
+import type { CodeName, Failure } from "../wire/codes.ts";
 import {
   between,
   boolean,
@@ -20,11 +20,11 @@ import {
   string,
   struct,
   until,
-} from "../wire/types.js";
-import type { ValueOf } from "../wire/types.js";
-import { codeAfter, codeOf } from "./answers.js";
-import type { Coordinator } from "./coordinator.js";
-import type { Joined } from "./group.js";
+} from "../wire/types.ts";
+import type { ValueOf } from "../wire/types.ts";
+import { codeAfter, codeOf } from "./answers.ts";
+import type { Coordinator } from "./coordinator.ts";
+import type { Joined } from "./group.ts";
 
 const nowhere = { nodeId: -1, host: "", port: -1 };
 

@@ -3,7 +3,7 @@
  *
  * Invariant: a member keeps no view of a request, so the counted bytes are all that it holds.
  */
-import { KafkaError } from "../wire/codes.js";
+import { KafkaError } from "../wire/codes.ts";
 
 /** Who asks. */
 export interface Caller {

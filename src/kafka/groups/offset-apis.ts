@@ -4,12 +4,12 @@
  * With the `read` permission, a caller can only move cursors that a group has created. Moving other
  * cursors and deleting any needs `write`, as in the other interfaces.
  */
-import { partitionName, topicOf } from "../../common/api/log-description.js";
-import type { OffsetFault, StoredOffset } from "../../service/kafka/group-offsets.js";
-import type { Topics } from "../../service/kafka/topics.js";
-import { api, fullScanWork } from "../api.js";
-import type { Api, KafkaCall } from "../api.js";
-import { KafkaError, codes } from "../wire/codes.js";
+import { partitionName, topicOf } from "../../common/api/log-description.ts";
+import type { OffsetFault, StoredOffset } from "../../service/kafka/group-offsets.ts";
+import type { Topics } from "../../service/kafka/topics.ts";
+import { api, fullScanWork } from "../api.ts";
+import type { Api, KafkaCall } from "../api.ts";
+import { KafkaError, codes } from "../wire/codes.ts";
 import {
   between,
   fixed,
@@ -24,10 +24,10 @@ import {
   string,
   struct,
   until,
-} from "../wire/types.js";
-import type { Type, ValueOf } from "../wire/types.js";
-import { codeAfter, codeOf, distinct, reserveFor } from "./answers.js";
-import type { GroupsParts } from "./answers.js";
+} from "../wire/types.ts";
+import type { Type, ValueOf } from "../wire/types.ts";
+import { codeAfter, codeOf, distinct, reserveFor } from "./answers.ts";
+import type { GroupsParts } from "./answers.ts";
 
 interface ByTopic<Partition> {
   readonly name: string;

@@ -2,15 +2,15 @@
  * The APIs that write and read records. Only the leader serves them, except for InitProducerId,
  * which any node answers.
  */
-import type { Api } from "../api.js";
-import { epochEndApi } from "./epoch-end.js";
-import { fetchApi } from "./fetch.js";
-import { listOffsetsApi } from "./list-offsets.js";
-import type { RecordParts } from "./partitions.js";
-import { produceApi } from "./produce.js";
-import { initProducerIdApi } from "./producer-id.js";
+import type { Api } from "../api.ts";
+import { epochEndApi } from "./epoch-end.ts";
+import { fetchApi } from "./fetch.ts";
+import { listOffsetsApi } from "./list-offsets.ts";
+import type { RecordParts } from "./partitions.ts";
+import { produceApi } from "./produce.ts";
+import { initProducerIdApi } from "./producer-id.ts";
 
-export type { RecordServices } from "./partitions.js";
+export type { RecordServices } from "./partitions.ts";
 
 export function recordApis(parts: RecordParts): readonly Api[] {
   return [produceApi, initProducerIdApi, fetchApi, listOffsetsApi, epochEndApi].map((make) =>

@@ -8,10 +8,10 @@
  *
  * Invariant: only batches that are in flight or have failed are kept, and only the newest of those.
  */
-import { wrapSequence } from "../../state-machine/kafka/sequences.js";
-import { codes } from "../wire/codes.js";
-import { batchAt } from "./batch-layout.js";
-import type { Partition } from "./partitions.js";
+import { wrapSequence } from "../../state-machine/kafka/sequences.ts";
+import { codes } from "../wire/codes.ts";
+import { batchAt } from "./batch-layout.ts";
+import type { Partition } from "./partitions.ts";
 
 /** What has become of a batch. */
 export interface BatchOutcome {

@@ -4,7 +4,7 @@
  *
  * Invariants: a `Source` never reads past its end, and a `Sink` never grows past its limit.
  */
-import { KafkaError } from "../wire/codes.js";
+import { KafkaError } from "../wire/codes.ts";
 
 /** From this size on, a native copy is worth the cost of its call. */
 const nativeBytesMin = 384;

@@ -5,12 +5,12 @@
  *
  * Invariant: records are kept only while their read has one of a limited number of permits.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { isHole } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { LogService } from "../../service/api.js";
-import { ColdReadPermits } from "../../service/records/read-permits.js";
-import { batchesFrom } from "./partitions.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { isHole } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { LogService } from "../../service/api.ts";
+import { ColdReadPermits } from "../../service/records/read-permits.ts";
+import { batchesFrom } from "./partitions.ts";
 
 /** What a fetch wants of a partition. */
 export interface ColdRequest {

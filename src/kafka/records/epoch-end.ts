@@ -8,13 +8,13 @@
  * Version 1 adds the epoch to the answer, 2 the current leader epoch, and 3 the replica that
  * asks. Version 4 is flexible.
  */
-import { api } from "../api.js";
-import type { Api, KafkaCall } from "../api.js";
-import { codes, failureOf } from "../wire/codes.js";
-import { fixed, int16, int32, int64, list, since, string, struct } from "../wire/types.js";
-import type { ValueOf } from "../wire/types.js";
-import { logOf, onLeader } from "./partitions.js";
-import type { RecordParts } from "./partitions.js";
+import { api } from "../api.ts";
+import type { Api, KafkaCall } from "../api.ts";
+import { codes, failureOf } from "../wire/codes.ts";
+import { fixed, int16, int32, int64, list, since, string, struct } from "../wire/types.ts";
+import type { ValueOf } from "../wire/types.ts";
+import { logOf, onLeader } from "./partitions.ts";
+import type { RecordParts } from "./partitions.ts";
 
 const wanted = struct({ index: int32, currentEpoch: fixed(since(2, int32)), epoch: int32 });
 

@@ -5,9 +5,9 @@
  * one object's index and one range, and needs to remember nothing. Only the range in which the
  * log starts may be read in vain, because its highest time may be that of a trimmed record.
  */
-import type { RecordBatch } from "../../common/record.js";
-import type { StoredRef, TimeMark } from "../../storage/commit-log/bucket/remote-segments.js";
-import { latestTimeOf } from "../../storage/record-time.js";
+import type { RecordBatch } from "../../common/record.ts";
+import type { StoredRef, TimeMark } from "../../storage/commit-log/bucket/remote-segments.ts";
+import { latestTimeOf } from "../../storage/record-time.ts";
 
 export interface EvictedTimesParts {
   /** The log's evicted segments, in order. */

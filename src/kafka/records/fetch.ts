@@ -15,16 +15,16 @@
  * Version 12 is flexible, and 13 names topics by their ids. Versions 6 and 8 only change how
  * clients handle errors and throttling.
  */
-import { randomInteger } from "../../common/random.js";
-import { Semaphore } from "../../common/semaphore.js";
-import type { Lane } from "../../common/work-budget.js";
-import { isHole, slicesOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Span } from "../../observability/tracing.js";
-import type { LogService } from "../../service/api.js";
-import { api } from "../api.js";
-import type { Api, KafkaCall } from "../api.js";
-import { codes, failureOf, KafkaError } from "../wire/codes.js";
+import { randomInteger } from "../../common/random.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import { isHole, slicesOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Span } from "../../observability/tracing.ts";
+import type { LogService } from "../../service/api.ts";
+import { api } from "../api.ts";
+import type { Api, KafkaCall } from "../api.ts";
+import { codes, failureOf, KafkaError } from "../wire/codes.ts";
 import {
   bytes,
   fixed,
@@ -38,14 +38,14 @@ import {
   struct,
   until,
   uuid,
-} from "../wire/types.js";
-import type { ValueOf } from "../wire/types.js";
-import { BatchEncoder } from "./batch-encoder.js";
-import { convertWork, sliceCount } from "./batch-layout.js";
-import { coldBytesMax, ColdReads } from "./cold-reads.js";
-import type { ColdRead, ColdRequest } from "./cold-reads.js";
-import { batchesFrom, logOf, onLeader, traced } from "./partitions.js";
-import type { RecordParts } from "./partitions.js";
+} from "../wire/types.ts";
+import type { ValueOf } from "../wire/types.ts";
+import { BatchEncoder } from "./batch-encoder.ts";
+import { convertWork, sliceCount } from "./batch-layout.ts";
+import { coldBytesMax, ColdReads } from "./cold-reads.ts";
+import type { ColdRead, ColdRequest } from "./cold-reads.ts";
+import { batchesFrom, logOf, onLeader, traced } from "./partitions.ts";
+import type { RecordParts } from "./partitions.ts";
 
 const topic = { name: until(12, string), id: since(13, uuid) };
 

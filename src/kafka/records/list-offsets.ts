@@ -8,13 +8,13 @@
  * adds the isolation level, 4 the leader epoch, and 7 the highest time. Version 6 is flexible.
  * Versions 3 and 5 only change how clients handle throttling and errors.
  */
-import { unlessAborted } from "../../common/abort.js";
-import type { Lane } from "../../common/work-budget.js";
-import { isEvicted } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import { api } from "../api.js";
-import type { Api, KafkaCall } from "../api.js";
-import { codes, failureOf, KafkaError } from "../wire/codes.js";
+import { unlessAborted } from "../../common/abort.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import { isEvicted } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { api } from "../api.ts";
+import type { Api, KafkaCall } from "../api.ts";
+import { codes, failureOf, KafkaError } from "../wire/codes.ts";
 import {
   fixed,
   int8,
@@ -26,12 +26,12 @@ import {
   string,
   struct,
   until,
-} from "../wire/types.js";
-import type { ValueOf } from "../wire/types.js";
-import { logOf, onLeader } from "./partitions.js";
-import type { RecordParts } from "./partitions.js";
-import { TimeIndex } from "./time-index.js";
-import type { TimedOffset } from "./time-index.js";
+} from "../wire/types.ts";
+import type { ValueOf } from "../wire/types.ts";
+import { logOf, onLeader } from "./partitions.ts";
+import type { RecordParts } from "./partitions.ts";
+import { TimeIndex } from "./time-index.ts";
+import type { TimedOffset } from "./time-index.ts";
 
 const wanted = struct({
   index: int32,

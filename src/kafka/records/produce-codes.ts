@@ -14,11 +14,11 @@
  * Invariant: `REQUEST_TIMED_OUT` is only for a batch that was proposed, because librdkafka then
  * expects the next sequence to be accepted.
  */
-import { ProglogError } from "../../common/errors.js";
-import { gaplessFault } from "../../service/records/producer.js";
-import type { ProducerSequence } from "../../service/records/producer.js";
-import { codes, failureOf, KafkaError } from "../wire/codes.js";
-import type { Failure } from "../wire/codes.js";
+import { ProglogError } from "../../common/errors.ts";
+import { gaplessFault } from "../../service/records/producer.ts";
+import type { ProducerSequence } from "../../service/records/producer.ts";
+import { codes, failureOf, KafkaError } from "../wire/codes.ts";
+import type { Failure } from "../wire/codes.ts";
 
 const faultCodes = {
   gap: "outOfOrderSequenceNumber",

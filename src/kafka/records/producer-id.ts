@@ -10,12 +10,12 @@
  */
 import { crc32 } from "node:zlib";
 
-import { api } from "../api.js";
-import type { Api } from "../api.js";
-import { codes } from "../wire/codes.js";
-import { fixed, int16, int32, int64, nullableString, since, struct } from "../wire/types.js";
-import { refusedTransaction } from "./batch-decoder.js";
-import type { RecordParts } from "./partitions.js";
+import { api } from "../api.ts";
+import type { Api } from "../api.ts";
+import { codes } from "../wire/codes.ts";
+import { fixed, int16, int32, int64, nullableString, since, struct } from "../wire/types.ts";
+import { refusedTransaction } from "./batch-decoder.ts";
+import type { RecordParts } from "./partitions.ts";
 
 const randomBits = 52n;
 const tagMax = 2 ** 11 - 1;

@@ -13,21 +13,21 @@
  *
  * Invariant: only one search of local segments runs at a time.
  */
-import { ProglogError } from "../../common/errors.js";
-import { holeOf } from "../../common/holes.js";
-import { isRemoved } from "../../common/older-records.js";
-import { isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { Semaphore } from "../../common/semaphore.js";
-import { latestTimeOf, recordTime } from "../../storage/record-time.js";
-import type { Lane } from "../../common/work-budget.js";
-import type { SegmentTime } from "../../replica/kafka/segment-times.js";
-import type { LogService } from "../../service/api.js";
-import { DamageError } from "../../storage/damage.js";
-import { sliceCount } from "./batch-layout.js";
-import { evictedSlicesWith, highestEvicted } from "./evicted-times.js";
-import type { EvictedTimesParts } from "./evicted-times.js";
-import { batchesFrom } from "./partitions.js";
+import { ProglogError } from "../../common/errors.ts";
+import { holeOf } from "../../common/holes.ts";
+import { isRemoved } from "../../common/older-records.ts";
+import { isHole, nextRecordPosition, slicesOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import { latestTimeOf, recordTime } from "../../storage/record-time.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import type { SegmentTime } from "../../replica/kafka/segment-times.ts";
+import type { LogService } from "../../service/api.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { sliceCount } from "./batch-layout.ts";
+import { evictedSlicesWith, highestEvicted } from "./evicted-times.ts";
+import type { EvictedTimesParts } from "./evicted-times.ts";
+import { batchesFrom } from "./partitions.ts";
 
 const rangeBytes = 1024 * 1024;
 

@@ -4,8 +4,8 @@
  * Clients decide by the code alone whether to retry, so a code is chosen by what it makes them do.
  * retried-codes.ts narrows the temporary codes down for each API.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
 
 export const codes = {
   unknownServerError: -1,

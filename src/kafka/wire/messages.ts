@@ -10,10 +10,10 @@
  * The client id always has an i16 length. A response of ApiVersions never has tags in its header,
  * because the client doesn't know yet which versions the broker has.
  */
-import { MalformedError, Reader } from "./reader.js";
-import type { Layout } from "./reader.js";
-import type { Type } from "./types.js";
-import { Writer } from "./writer.js";
+import { MalformedError, Reader } from "./reader.ts";
+import type { Layout } from "./reader.ts";
+import type { Type } from "./types.ts";
+import { Writer } from "./writer.ts";
 
 export const produceKey = 0;
 export const apiVersionsKey = 18;

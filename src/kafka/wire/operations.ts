@@ -2,7 +2,7 @@
  * The operations that a caller is allowed, as Kafka's answers report them: one bit for each of
  * Kafka's ACL operations. A client that has asked for them fails on the value for "not asked for".
  */
-import type { Right } from "../../security/access.js";
+import type { Right } from "../../security/access.ts";
 
 /** Stands for "not asked for" in place of a set of operations. */
 export const operationsNotAsked = -(2 ** 31);

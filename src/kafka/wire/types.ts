@@ -10,9 +10,9 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { MalformedError } from "./reader.js";
-import type { Reader } from "./reader.js";
-import type { Writer } from "./writer.js";
+import { MalformedError } from "./reader.ts";
+import type { Reader } from "./reader.ts";
+import type { Writer } from "./writer.ts";
 
 export interface Type<Value> {
   read(reader: Reader): Value;

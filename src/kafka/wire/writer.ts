@@ -2,7 +2,7 @@
  * Writes the values of one Kafka response. The result is a list of buffers, so that large byte
  * strings, such as record batches, aren't copied.
  */
-import type { Layout } from "./reader.js";
+import type { Layout } from "./reader.ts";
 
 /** Byte strings from this size on become pieces of their own. */
 const sharedBytesMin = 4096;

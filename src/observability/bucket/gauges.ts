@@ -2,7 +2,7 @@
  * The gauges of the bucket, which are part of those in metrics.ts.
  * A scrape has none of them unless the node or its cluster has a bucket.
  */
-import type { GaugeTable } from "../gauges.js";
+import type { GaugeTable } from "../gauges.ts";
 
 export interface BucketReading {
   /** Only on a leader that keeps a backup. */

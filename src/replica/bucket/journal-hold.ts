@@ -5,13 +5,13 @@
  * The kept entries have a size limit, and are released when disk space is low, so they never block
  * an append.
  */
-import type { Raft } from "../../raft/index.js";
-import { isForked } from "../../storage/bucket/bucket-state.js";
-import { gathered } from "../../storage/disk/disk.js";
-import { readHeader } from "../../storage/frame.js";
-import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
-import type { Applier } from "../applier.js";
-import type { ReplicaOptions } from "../options.js";
+import type { Raft } from "../../raft/index.ts";
+import { isForked } from "../../storage/bucket/bucket-state.ts";
+import { gathered } from "../../storage/disk/disk.ts";
+import { readHeader } from "../../storage/frame.ts";
+import type { RaftLogStore } from "../../storage/raft-log/raft-log.ts";
+import type { Applier } from "../applier.ts";
+import type { ReplicaOptions } from "../options.ts";
 
 interface JournalHoldParts {
   readonly raftLog: RaftLogStore;

@@ -8,16 +8,16 @@
  *
  * Invariant: that file is written only after all removals are durable. Every step can be repeated.
  */
-import { unlessAborted } from "../../common/abort.js";
-import { sleep } from "../../common/clock.js";
-import type { RaftStatus } from "../../raft/index.js";
-import { eventLogsIn } from "../../state-machine/queues/events.js";
-import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
-import { asideDirectory } from "../../storage/damage.js";
-import type { Task } from "../background.js";
-import type { KeyIndexes } from "../keys/indexes.js";
-import type { ReplicaLoop, ReplicaParts } from "../loop.js";
-import { incomingDirectory } from "../snapshot/incoming-segments.js";
+import { unlessAborted } from "../../common/abort.ts";
+import { sleep } from "../../common/clock.ts";
+import type { RaftStatus } from "../../raft/index.ts";
+import { eventLogsIn } from "../../state-machine/queues/events.ts";
+import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.ts";
+import { asideDirectory } from "../../storage/damage.ts";
+import type { Task } from "../background.ts";
+import type { KeyIndexes } from "../keys/indexes.ts";
+import type { ReplicaLoop, ReplicaParts } from "../loop.ts";
+import { incomingDirectory } from "../snapshot/incoming-segments.ts";
 
 /** What keeps a node from finishing a wipe. */
 export type WipeObstacle = "damaged" | "full" | "backup" | "snapshot" | "bucket" | "fault";

@@ -6,11 +6,11 @@
  * Invariant: this wait can't deadlock. A rewrite waits only for a checkpoint of earlier entries,
  * and that checkpoint doesn't depend on the rewrite.
  */
-import type { Entry } from "../../raft/index.js";
-import type { CleaningChange } from "../../state-machine/cleaning/table.js";
-import { decodeCommand } from "../../state-machine/command.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { frameKinds, readHeader } from "../../storage/frame.js";
+import type { Entry } from "../../raft/index.ts";
+import type { CleaningChange } from "../../state-machine/cleaning/table.ts";
+import { decodeCommand } from "../../state-machine/command.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import { frameKinds, readHeader } from "../../storage/frame.ts";
 
 export interface RewriteSpaceParts {
   readonly logs: Pick<CommitLogs, "removal" | "onRewritten">;

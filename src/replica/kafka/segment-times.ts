@@ -15,19 +15,19 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Clock } from "../../common/clock.js";
-import { latestTimeOf } from "../../storage/record-time.js";
-import { isHole } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { WorkBudget } from "../../common/work-budget.js";
-import type { Logger } from "../../observability/logger.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { noneIfTrimmed } from "../../storage/commit-log/trimmed.js";
-import { readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import type { Background, Task } from "../background.js";
-import { RateLimit } from "../rate-limit.js";
+import type { Clock } from "../../common/clock.ts";
+import { latestTimeOf } from "../../storage/record-time.ts";
+import { isHole } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { WorkBudget } from "../../common/work-budget.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { noneIfTrimmed } from "../../storage/commit-log/trimmed.ts";
+import { readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import type { Background, Task } from "../background.ts";
+import { RateLimit } from "../rate-limit.ts";
 
 export interface SegmentTimesParts {
   readonly disk: Disk;

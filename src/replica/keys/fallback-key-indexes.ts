@@ -6,11 +6,11 @@
  * A fallback index is built when a call needs it. Its files are deleted when the real index
  * recovers, during a wipe, and at startup.
  */
-import { ProglogError } from "../../common/errors.js";
-import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import type { KeyIndex } from "../../storage/keys/key-index.js";
+import { ProglogError } from "../../common/errors.ts";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import type { KeyIndex } from "../../storage/keys/key-index.ts";
 
 export interface FallbackKeyIndexesParts {
   readonly disk: Disk;

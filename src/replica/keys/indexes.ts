@@ -6,19 +6,19 @@
  * has `keys` enabled, so that no record is read twice. All indexes share limits on memory and on
  * open files.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { Semaphore } from "../../common/semaphore.js";
-import type { WorkBudget } from "../../common/work-budget.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Logger } from "../../observability/logger.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { KeyIndex } from "../../storage/keys/key-index.js";
-import { OpenRuns } from "../../storage/keys/key-run.js";
-import type { KeyWidth } from "../../storage/keys/key-width.js";
-import type { Background, Task } from "../background.js";
-import { FallbackKeyIndexes } from "./fallback-key-indexes.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import type { WorkBudget } from "../../common/work-budget.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import { KeyIndex } from "../../storage/keys/key-index.ts";
+import { OpenRuns } from "../../storage/keys/key-run.ts";
+import type { KeyWidth } from "../../storage/keys/key-width.ts";
+import type { Background, Task } from "../background.ts";
+import { FallbackKeyIndexes } from "./fallback-key-indexes.ts";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;

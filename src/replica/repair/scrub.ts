@@ -13,20 +13,20 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Clock } from "../../common/clock.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Member } from "../../raft/index.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import type { Background } from "../background.js";
-import { RateLimit } from "../rate-limit.js";
-import { readScrubState, writeScrubState } from "./scrub-file.js";
-import type { ScrubPass, ScrubState } from "./scrub-file.js";
-import { askMembers, checksumText, isSameSegment, majorityAgainst } from "./segment-exchange.js";
-import type { SegmentSource, SegmentVote } from "./segment-exchange.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Member } from "../../raft/index.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import type { Background } from "../background.ts";
+import { RateLimit } from "../rate-limit.ts";
+import { readScrubState, writeScrubState } from "./scrub-file.ts";
+import type { ScrubPass, ScrubState } from "./scrub-file.ts";
+import { askMembers, checksumText, isSameSegment, majorityAgainst } from "./segment-exchange.ts";
+import type { SegmentSource, SegmentVote } from "./segment-exchange.ts";
 
 export interface ScrubParts {
   readonly disk: Disk;

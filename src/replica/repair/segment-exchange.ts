@@ -4,12 +4,12 @@
  * Sealed segments have the same bytes on every node, so any member can answer. The node that asks
  * checks every answer by its checksums, and trusts no member.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { Member } from "../../raft/index.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { segmentId } from "../../storage/commit-log/segment.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { isRepairable } from "../../storage/damage.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { Member } from "../../raft/index.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import { segmentId } from "../../storage/commit-log/segment.ts";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.ts";
+import { isRepairable } from "../../storage/damage.ts";
 
 /** Maximum bytes of one answer, small enough to arrive in time over a slow connection. */
 export const segmentReadBytesMax = 256 * 1024;

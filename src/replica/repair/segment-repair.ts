@@ -10,23 +10,23 @@
  * A sealed segment gets a new file. The newest segment is overwritten in its own file, because it's
  * still growing.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Member } from "../../raft/index.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Member } from "../../raft/index.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
 import {
   SegmentDiffersError,
   combinedCopy,
   rebuildSegment,
-} from "../../storage/commit-log/segment-rebuild.js";
-import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.js";
-import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import { RateLimit } from "../rate-limit.js";
-import { askMembers, majorityAgainst, segmentReadBytesMax } from "./segment-exchange.js";
-import type { SegmentRequest, SegmentSource } from "./segment-exchange.js";
+} from "../../storage/commit-log/segment-rebuild.ts";
+import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.ts";
+import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import { RateLimit } from "../rate-limit.ts";
+import { askMembers, majorityAgainst, segmentReadBytesMax } from "./segment-exchange.ts";
+import type { SegmentRequest, SegmentSource } from "./segment-exchange.ts";
 
 export interface SegmentRepairParts {
   readonly logs: CommitLogs;

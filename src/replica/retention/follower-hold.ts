@@ -2,8 +2,8 @@
  * A leader keeps the entries that a connected member lacks. Otherwise a member that installs a
  * snapshot could find the following entries gone, and would need one snapshot after another.
  */
-import type { RaftStatus } from "../../raft/index.js";
-import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
+import type { RaftStatus } from "../../raft/index.ts";
+import type { RaftLogStore } from "../../storage/raft-log/raft-log.ts";
 
 const heldBytesMax = 1024 * 1024 * 1024;
 /** The share of the spare disk space that may be used to keep entries for a lagging member. */

@@ -12,10 +12,10 @@
  * If a leader's clock was ahead, records have timestamps in the future, and seem newer than they
  * are. So records are also deleted once this node has had them for the retention time.
  */
-import type { Clock } from "../../common/clock.js";
-import type { LogTrim } from "../../state-machine/log-table.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { DamageError } from "../../storage/damage.js";
+import type { Clock } from "../../common/clock.ts";
+import type { LogTrim } from "../../state-machine/log-table.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import { DamageError } from "../../storage/damage.ts";
 
 /** The minimum that a log retains. A limit of 0 keeps everything. */
 export interface RetentionLimits {

@@ -2,7 +2,7 @@
  * Decides which retention limits apply to a log. The leader's trims and the descriptions of logs
  * and topics all use this rule, so that they agree.
  */
-import type { RetentionLimits } from "./log-trims.js";
+import type { RetentionLimits } from "./log-trims.ts";
 
 /**
  * A log's own limits come first, and the nodes' options fill in the others. A compacted log has

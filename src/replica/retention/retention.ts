@@ -3,12 +3,12 @@
  * and proposes entries that trim the logs. So every node deletes the same records at the same
  * entry (ADR-0017).
  */
-import type { Logger } from "../../observability/logger.js";
-import type { LogTrim } from "../../state-machine/log-table.js";
-import type { Background } from "../background.js";
-import type { Replica } from "../replica.js";
-import type { Kept, LogTrims, RetentionLimits } from "./log-trims.js";
-import { retentionOf } from "./retention-of.js";
+import type { Logger } from "../../observability/logger.ts";
+import type { LogTrim } from "../../state-machine/log-table.ts";
+import type { Background } from "../background.ts";
+import type { Replica } from "../replica.ts";
+import type { Kept, LogTrims, RetentionLimits } from "./log-trims.ts";
+import { retentionOf } from "./retention-of.ts";
 
 /** Maximum logs per trim entry. An entry is applied in one step, and may have to open each log. */
 const entryLogsMax = 500;

@@ -12,14 +12,14 @@
  */
 import { crc32 } from "node:zlib";
 
-import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import type { SegmentTail } from "../../storage/commit-log/segment-tail.js";
-import { incomingName, incomingSegment, segmentId } from "../../storage/commit-log/segment.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.js";
-import type { Disk, DiskFile } from "../../storage/disk/disk.js";
-import type { HeldSegment, SegmentChunk } from "./snapshot-parts.js";
+import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import type { SegmentTail } from "../../storage/commit-log/segment-tail.ts";
+import { incomingName, incomingSegment, segmentId } from "../../storage/commit-log/segment.ts";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.ts";
+import type { Disk, DiskFile } from "../../storage/disk/disk.ts";
+import type { HeldSegment, SegmentChunk } from "./snapshot-parts.ts";
 
 /** Where a snapshot is stored until it's installed. */
 export const incomingDirectory = "incoming";

@@ -6,15 +6,15 @@
  * drop its entries (R-S3). While a snapshot is being installed, nothing is applied, later persists
  * wait, and no other transfer may write to the directory that holds the snapshot's files.
  */
-import type { Logger } from "../../observability/logger.js";
-import type { Event, NodeId, Persist } from "../../raft/index.js";
-import type { StateMachine } from "../../state-machine/state-machine.js";
-import type { StoredHardState } from "../../storage/raft-log/raft-log-recovery.js";
-import type { RaftLogStore, RaftLogAppend } from "../../storage/raft-log/raft-log.js";
-import type { Applier } from "../applier.js";
-import type { Checkpointer } from "../checkpointer.js";
-import type { DurableWaits } from "../durable-waits.js";
-import { parseConfiguration } from "../entry-frame.js";
+import type { Logger } from "../../observability/logger.ts";
+import type { Event, NodeId, Persist } from "../../raft/index.ts";
+import type { StateMachine } from "../../state-machine/state-machine.ts";
+import type { StoredHardState } from "../../storage/raft-log/raft-log-recovery.ts";
+import type { RaftLogStore, RaftLogAppend } from "../../storage/raft-log/raft-log.ts";
+import type { Applier } from "../applier.ts";
+import type { Checkpointer } from "../checkpointer.ts";
+import type { DurableWaits } from "../durable-waits.ts";
+import { parseConfiguration } from "../entry-frame.ts";
 
 /** Fetches what a follower lacks. Resolves when that is durable and ready to be installed. */
 export interface SnapshotPort {

@@ -3,9 +3,9 @@
  * receiver lacks, in chunks. Sealed segments have the same bytes on every node, so any member can
  * send them, and a broken transfer continues where it stopped.
  */
-import type { Member } from "../../raft/index.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import type { SegmentId } from "../../storage/commit-log/segment.js";
+import type { Member } from "../../raft/index.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import type { SegmentId } from "../../storage/commit-log/segment.ts";
 
 /** The first bytes of a segment, which the receiver already has. */
 export interface HeldSegment extends SegmentId {

@@ -13,26 +13,26 @@
  * Installing a snapshot can safely be interrupted at any point. The bytes that the older checkpoint
  * names are still there, because segments are the same on every node (rule R-S3).
  */
-import { unlessAborted } from "../../common/abort.js";
-import { nextTurn } from "../../common/callbacks.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Member, NodeId } from "../../raft/index.js";
-import type { ProducerLimits } from "../../state-machine/producers.js";
-import { StateMachine } from "../../state-machine/state-machine.js";
-import { checkpointTexts } from "../../storage/checkpoint/checkpoint-text.js";
-import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { bytesIn, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { IncomingSegments, incomingDirectory, isSame } from "./incoming-segments.js";
-import type { FetchedSnapshot, SnapshotPort } from "./snapshot-installer.js";
-import type { SnapshotSource } from "./snapshot-parts.js";
+import { unlessAborted } from "../../common/abort.ts";
+import { nextTurn } from "../../common/callbacks.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Member, NodeId } from "../../raft/index.ts";
+import type { ProducerLimits } from "../../state-machine/producers.ts";
+import { StateMachine } from "../../state-machine/state-machine.ts";
+import { checkpointTexts } from "../../storage/checkpoint/checkpoint-text.ts";
+import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import { bytesIn, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import { IncomingSegments, incomingDirectory, isSame } from "./incoming-segments.ts";
+import type { FetchedSnapshot, SnapshotPort } from "./snapshot-installer.ts";
+import type { SnapshotSource } from "./snapshot-parts.ts";
 
 export interface SnapshotReceiverParts {
   readonly disk: Disk;

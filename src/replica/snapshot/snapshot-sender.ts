@@ -8,17 +8,17 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Logger } from "../../observability/logger.js";
-import { withoutBucket } from "../../storage/bucket/bucket-state.js";
-import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { RateLimit } from "../rate-limit.js";
-import type { HeldSegment, SnapshotPart, SnapshotRequest } from "./snapshot-parts.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { withoutBucket } from "../../storage/bucket/bucket-state.ts";
+import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import { segmentId, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { RateLimit } from "../rate-limit.ts";
+import type { HeldSegment, SnapshotPart, SnapshotRequest } from "./snapshot-parts.ts";
 
 const chunkBytes = 256 * 1024;
 

@@ -6,13 +6,13 @@
  * append, all records of the next hour get the same timestamp. The leader can't tell which time is
  * right, so it logs a warning, and an operator must investigate.
  */
-import { setRoutineTimer } from "../../common/clock.js";
-import type { Timer } from "../../common/clock.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Message, NodeId } from "../../raft/index.js";
-import type { TimedMessage } from "../transport.js";
-import { ClusterTime } from "./cluster-time.js";
-import type { ClusterTimeParts } from "./cluster-time.js";
+import { setRoutineTimer } from "../../common/clock.ts";
+import type { Timer } from "../../common/clock.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Message, NodeId } from "../../raft/index.ts";
+import type { TimedMessage } from "../transport.ts";
+import { ClusterTime } from "./cluster-time.ts";
+import type { ClusterTimeParts } from "./cluster-time.ts";
 
 /** Clocks of healthy machines differ by less than this. */
 const apartMsMax = 10_000;

@@ -12,9 +12,9 @@
  * Times are kept as offsets: the wall time minus this node's monotonic time. That time includes
  * the machine's sleep (elapsed-time.ts), so a sleep isn't a jump, and changes no offset.
  */
-import type { Clock } from "../../common/clock.js";
-import type { NodeId } from "../../raft/index.js";
-import { ElapsedTime } from "./elapsed-time.js";
+import type { Clock } from "../../common/clock.ts";
+import type { NodeId } from "../../raft/index.ts";
+import { ElapsedTime } from "./elapsed-time.ts";
 
 /** Times that are this close count as the same, because messages take time to arrive. */
 const toleranceMs = 1000;

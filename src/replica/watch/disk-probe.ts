@@ -3,8 +3,8 @@
  * nothing, and measures its free space only once a second. Without this test, it would look
  * healthier than the leader even if all disks are equally slow or full.
  */
-import type { RaftLogStore } from "../../storage/raft-log/raft-log.js";
-import type { DiskWatch } from "./disk-watch.js";
+import type { RaftLogStore } from "../../storage/raft-log/raft-log.ts";
+import type { DiskWatch } from "./disk-watch.ts";
 
 export interface DiskProbeParts {
   readonly raftLog: Pick<RaftLogStore, "readAnything">;

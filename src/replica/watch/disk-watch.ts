@@ -2,10 +2,10 @@
  * Checks the disk's free bytes regularly. Writes are refused before the disk is full, so that votes
  * and reads can go on.
  */
-import { setRoutineTimer } from "../../common/clock.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Disk } from "../../storage/disk/disk.js";
+import { setRoutineTimer } from "../../common/clock.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
 
 export interface DiskWatchParts {
   readonly disk: Disk;

@@ -5,7 +5,7 @@
  * Invariant: time counts as sleep only if both the wall clock and the uptime have advanced by that
  * much more than the monotonic clock.
  */
-import type { Clock } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.ts";
 
 /** The shortest sleep that can be detected, because some systems count uptime in whole seconds. */
 const sleepMsMin = 1000;

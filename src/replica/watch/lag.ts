@@ -5,8 +5,8 @@
  * this class uses the leader's commit index, which comes with every append and heartbeat. A node's
  * readiness is judged by time, not by entries: one entry may hold a single record or thousands.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Message } from "../../raft/index.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Message } from "../../raft/index.ts";
 
 interface Leadership {
   readonly hasLeader: () => boolean;

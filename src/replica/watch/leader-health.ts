@@ -5,8 +5,8 @@
  * A node knows why it has stepped down. A crash erases that memory, so the voters also note each
  * leader that they replace without a handover.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Message, NodeId, Raft, RoleCause } from "../../raft/index.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Message, NodeId, Raft, RoleCause } from "../../raft/index.ts";
 
 /**
  * How long a failed leader is avoided. The time doubles with each failure, up to `maxMs`. It resets

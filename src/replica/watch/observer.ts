@@ -2,8 +2,8 @@
  * What a replica reports about its own work, for metrics: how long entries, syncs and checkpoints
  * take, and why this node asks for votes or no longer leads.
  */
-import type { RoleCause } from "../../raft/index.js";
-import type { EntryTimes } from "../proposals.js";
+import type { RoleCause } from "../../raft/index.ts";
+import type { EntryTimes } from "../proposals.ts";
 
 /** The replica's loop calls these functions, so they must be quick and never throw. */
 export interface ReplicaObserver {

@@ -2,7 +2,7 @@
  * Notices a disk that is too slow for the node's work, or hangs. It measures the share of the time
  * in which writes are late, so a short pause doesn't count.
  */
-import type { Clock } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.ts";
 
 /** A write that waits longer than this is late. */
 const lateMs = 200;

@@ -9,23 +9,23 @@
  * "withheld" by the store only if the retries are used up, and a small piece of it keeps failing
  * between equally large reads of other objects.
  */
-import { linkedAbort, withTimeout } from "../../common/abort.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { backoffMs } from "../../common/random.js";
-import type { Random } from "../../common/random.js";
-import { bucketLimits } from "../../service/bucket/limits.js";
+import { linkedAbort, withTimeout } from "../../common/abort.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { backoffMs } from "../../common/random.ts";
+import type { Random } from "../../common/random.ts";
+import { bucketLimits } from "../../service/bucket/limits.ts";
 import {
   BucketError,
   BusyStore,
   isNotFound,
   StaleCredentials,
-} from "../../storage/bucket/bucket.js";
-import type { Bucket, ByteRange, ListRequest } from "../../storage/bucket/bucket.js";
-import type { ListedObject } from "../../storage/bucket/bucket.js";
-import { checksumBytes, contentsOf } from "../../storage/bucket/objects.js";
-import { ObjectChecksum, wrongChecksum } from "../../storage/bucket/objects.js";
-import { DamageError, isDamage } from "../../storage/damage.js";
+} from "../../storage/bucket/bucket.ts";
+import type { Bucket, ByteRange, ListRequest } from "../../storage/bucket/bucket.ts";
+import type { ListedObject } from "../../storage/bucket/bucket.ts";
+import { checksumBytes, contentsOf } from "../../storage/bucket/objects.ts";
+import { ObjectChecksum, wrongChecksum } from "../../storage/bucket/objects.ts";
+import { DamageError, isDamage } from "../../storage/damage.ts";
 
 const retry = { baseMs: 100, maxMs: 5000 };
 /**

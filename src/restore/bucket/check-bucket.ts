@@ -7,35 +7,35 @@
  * The cluster may be running, and delete or add objects meanwhile. So something counts as missing
  * only if a second check doesn't find it either, and the base that needs it is still there.
  */
-import type { Entry } from "../../raft/index.js";
-import type { CleaningChange } from "../../state-machine/cleaning/table.js";
-import { decodeCommand } from "../../state-machine/command.js";
+import type { Entry } from "../../raft/index.ts";
+import type { CleaningChange } from "../../state-machine/cleaning/table.ts";
+import { decodeCommand } from "../../state-machine/command.ts";
 import {
   baseName,
   basePartOf,
   entryOfMarker,
   journalRangeOf,
-} from "../../storage/bucket/objects.js";
-import type { BaseId } from "../../storage/bucket/objects.js";
-import { Inventory, planRestore } from "../../storage/bucket/restore-plan.js";
-import { objectBytesOf } from "../../storage/bucket/segment-object.js";
-import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.js";
-import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
-import { DamageError } from "../../storage/damage.js";
-import { frameKinds, readHeader } from "../../storage/frame.js";
-import { bucketChangesIn } from "../replay.js";
-import { catalogOf, openBase } from "./backup-catalog.js";
-import type { Base, Catalog } from "./backup-catalog.js";
-import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.js";
-import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { foreignMarkerOf, foreignMarkerText, forkAt, forkText } from "./forks.js";
-import { entriesIn, stampOf } from "./journal-reader.js";
-import type { JournalObject } from "./journal-reader.js";
-import { hasForeignEntries, Lineage } from "./lineage.js";
-import type { HistoryPrefix } from "./lineage.js";
-import { prefetch } from "./prefetch.js";
-import { downloadSegment, isStored } from "./segment-objects.js";
+} from "../../storage/bucket/objects.ts";
+import type { BaseId } from "../../storage/bucket/objects.ts";
+import { Inventory, planRestore } from "../../storage/bucket/restore-plan.ts";
+import { objectBytesOf } from "../../storage/bucket/segment-object.ts";
+import { allSegments } from "../../storage/checkpoint/checkpoint.ts";
+import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.ts";
+import type { StoredSegment } from "../../storage/commit-log/segment-ref.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { frameKinds, readHeader } from "../../storage/frame.ts";
+import { bucketChangesIn } from "../replay.ts";
+import { catalogOf, openBase } from "./backup-catalog.ts";
+import type { Base, Catalog } from "./backup-catalog.ts";
+import { asDamage, checkedBytesMax, MissingObject, objectOf } from "./bucket-calls.ts";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.ts";
+import { foreignMarkerOf, foreignMarkerText, forkAt, forkText } from "./forks.ts";
+import { entriesIn, stampOf } from "./journal-reader.ts";
+import type { JournalObject } from "./journal-reader.ts";
+import { hasForeignEntries, Lineage } from "./lineage.ts";
+import type { HistoryPrefix } from "./lineage.ts";
+import { prefetch } from "./prefetch.ts";
+import { downloadSegment, isStored } from "./segment-objects.ts";
 
 /** The fault of a cluster that has neither a base nor a journal. */
 export const noBackup = "there is no backup, so the check can't tell whether segments are missing";

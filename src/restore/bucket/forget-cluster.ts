@@ -2,9 +2,9 @@
  * Deletes all objects of a cluster, and nothing else. It can be repeated after an interruption,
  * and its memory doesn't depend on the number of objects.
  */
-import { removeCountMax } from "../../storage/bucket/bucket.js";
-import { basePartOf } from "../../storage/bucket/objects.js";
-import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
+import { removeCountMax } from "../../storage/bucket/bucket.ts";
+import { basePartOf } from "../../storage/bucket/objects.ts";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.ts";
 
 export interface Forgotten {
   readonly count: number;

@@ -5,20 +5,20 @@
  * Both continue from the same entry, so their objects overlap and disagree. The objects of a single
  * history overlap only after a failed upload or an election, so comparing them costs little.
  */
-import type { Entry } from "../../raft/index.js";
-import { entryOfMarker } from "../../storage/bucket/objects.js";
-import type { BaseId, JournalRange } from "../../storage/bucket/objects.js";
-import { markOf, originOf } from "../../storage/bucket/writers.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../storage/damage.js";
-import { readHeader } from "../../storage/frame.js";
-import { bucketChangesIn } from "../replay.js";
-import { asDamage } from "./bucket-calls.js";
-import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { entriesIn, journalFromEntry } from "./journal-reader.js";
-import type { JournalObject } from "./journal-reader.js";
-import { Lineage } from "./lineage.js";
-import type { HistoryPrefix } from "./lineage.js";
+import type { Entry } from "../../raft/index.ts";
+import { entryOfMarker } from "../../storage/bucket/objects.ts";
+import type { BaseId, JournalRange } from "../../storage/bucket/objects.ts";
+import { markOf, originOf } from "../../storage/bucket/writers.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { readHeader } from "../../storage/frame.ts";
+import { bucketChangesIn } from "../replay.ts";
+import { asDamage } from "./bucket-calls.ts";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.ts";
+import { entriesIn, journalFromEntry } from "./journal-reader.ts";
+import type { JournalObject } from "./journal-reader.ts";
+import { Lineage } from "./lineage.ts";
+import type { HistoryPrefix } from "./lineage.ts";
 
 /** Entries of which the journal has two versions. No restore applies any of them. */
 export interface Fork {

@@ -4,16 +4,16 @@
  * Objects may overlap, and are listed by their first entry. So every object that has the next entry
  * is tried before that entry counts as missing. Memory doesn't depend on the length of the journal.
  */
-import type { Entry } from "../../raft/index.js";
-import { decodeEntries } from "../../replica/entry-frame.js";
-import { journalRangeOf } from "../../storage/bucket/objects.js";
-import type { JournalRange } from "../../storage/bucket/objects.js";
-import { DamageError } from "../../storage/damage.js";
-import { readHeader } from "../../storage/frame.js";
-import { refuseNewerFrames } from "../../storage/newer-format.js";
-import { asDamage } from "./bucket-calls.js";
-import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { prefetch } from "./prefetch.js";
+import type { Entry } from "../../raft/index.ts";
+import { decodeEntries } from "../../replica/entry-frame.ts";
+import { journalRangeOf } from "../../storage/bucket/objects.ts";
+import type { JournalRange } from "../../storage/bucket/objects.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { readHeader } from "../../storage/frame.ts";
+import { refuseNewerFrames } from "../../storage/newer-format.ts";
+import { asDamage } from "./bucket-calls.ts";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.ts";
+import { prefetch } from "./prefetch.ts";
 
 export type JournalObject = ClusterObject & JournalRange;
 

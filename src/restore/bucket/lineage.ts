@@ -6,12 +6,12 @@
  * that entry (Raft §5.3). Before format 5, no entry records the writers, and only terms are
  * compared.
  */
-import type { Entry } from "../../raft/index.js";
-import { historyOf, markOf, originOfMark, parentOf } from "../../storage/bucket/writers.js";
-import type { History } from "../../storage/bucket/writers.js";
-import type { Checkpoint, WriterRow } from "../../storage/checkpoint/checkpoint.js";
-import { bucketChangesIn } from "../replay.js";
-import type { JournalObject } from "./journal-reader.js";
+import type { Entry } from "../../raft/index.ts";
+import { historyOf, markOf, originOfMark, parentOf } from "../../storage/bucket/writers.ts";
+import type { History } from "../../storage/bucket/writers.ts";
+import type { Checkpoint, WriterRow } from "../../storage/checkpoint/checkpoint.ts";
+import { bucketChangesIn } from "../replay.ts";
+import type { JournalObject } from "./journal-reader.ts";
 
 /** A cluster's history up to and including one entry. */
 export interface HistoryPrefix extends History {

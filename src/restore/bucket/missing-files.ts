@@ -4,24 +4,24 @@
  */
 import { crc32 } from "node:zlib";
 
-import { holeOf } from "../../common/holes.js";
-import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { withSegments } from "../../storage/bucket/bucket-state.js";
-import { CompactedFrames } from "../../storage/commit-log/cleaning/compacted-frames.js";
-import { bytesIn, generationOf, logDirectory } from "../../storage/commit-log/segment.js";
-import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import { DiskError, removeIfThere, syncFile, writeAll } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { Replay } from "../replay.js";
-import type { ReplayParts } from "../replay.js";
-import { asDamage } from "./bucket-calls.js";
-import type { BucketCalls } from "./bucket-calls.js";
-import { prefetch } from "./prefetch.js";
-import { downloadSegment, isStored } from "./segment-objects.js";
-import type { Owners } from "./segment-objects.js";
+import { holeOf } from "../../common/holes.ts";
+import { allSegments } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { withSegments } from "../../storage/bucket/bucket-state.ts";
+import { CompactedFrames } from "../../storage/commit-log/cleaning/compacted-frames.ts";
+import { bytesIn, generationOf, logDirectory } from "../../storage/commit-log/segment.ts";
+import { segmentId, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { DiskError, removeIfThere, syncFile, writeAll } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import { Replay } from "../replay.ts";
+import type { ReplayParts } from "../replay.ts";
+import { asDamage } from "./bucket-calls.ts";
+import type { BucketCalls } from "./bucket-calls.ts";
+import { prefetch } from "./prefetch.ts";
+import { downloadSegment, isStored } from "./segment-objects.ts";
+import type { Owners } from "./segment-objects.ts";
 
 /** A segment that has no intact object in the bucket. */
 export interface LostSegment {

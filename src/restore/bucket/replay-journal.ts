@@ -4,19 +4,19 @@
  * Invariant: it applies no entry after a hole, none of which the journal has two versions, and none
  * that follows another history.
  */
-import type { JournalRange } from "../../storage/bucket/objects.js";
-import type { Replay } from "../replay.js";
-import { timeText, UnreachableTime } from "./backup-catalog.js";
-import type { Base, Catalog } from "./backup-catalog.js";
-import type { BucketCalls } from "./bucket-calls.js";
-import { forkAt, forkText } from "./forks.js";
-import type { Fork } from "./forks.js";
-import { journalFromEntry, stampOf } from "./journal-reader.js";
-import type { Hole, JournalPiece } from "./journal-reader.js";
-import { LaterErasures } from "./later-erasures.js";
-import type { RepeatedErasures } from "./later-erasures.js";
-import { hasForeignEntries } from "./lineage.js";
-import type { Lineage } from "./lineage.js";
+import type { JournalRange } from "../../storage/bucket/objects.ts";
+import type { Replay } from "../replay.ts";
+import { timeText, UnreachableTime } from "./backup-catalog.ts";
+import type { Base, Catalog } from "./backup-catalog.ts";
+import type { BucketCalls } from "./bucket-calls.ts";
+import { forkAt, forkText } from "./forks.ts";
+import type { Fork } from "./forks.ts";
+import { journalFromEntry, stampOf } from "./journal-reader.ts";
+import type { Hole, JournalPiece } from "./journal-reader.ts";
+import { LaterErasures } from "./later-erasures.ts";
+import type { RepeatedErasures } from "./later-erasures.ts";
+import { hasForeignEntries } from "./lineage.ts";
+import type { Lineage } from "./lineage.ts";
 
 /** Timestamps may go back by this much when the leader changes. */
 const clockSkewMsMax = 5000;

@@ -9,39 +9,39 @@
  * - The new cluster has its own copies of the objects that it needs, because the original may be
  *   alive and delete them. Nothing is written or deleted outside the new cluster's id.
  */
-import { withInheritedObjects } from "../../storage/bucket/bucket-state.js";
-import type { Bucket } from "../../storage/bucket/bucket.js";
-import { basePartOf } from "../../storage/bucket/objects.js";
-import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { isEvicted } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import { badEntryPage, badEntryText, EntryError } from "../../storage/entry-error.js";
-import { replacing } from "../advance-counters.js";
-import { bootstrapCluster, bootstrapState, whileLocked } from "../bootstrap.js";
-import type { BootstrapParts, RestoredIds } from "../bootstrap.js";
-import type { RestoreSpace } from "../restore-space.js";
+import { withInheritedObjects } from "../../storage/bucket/bucket-state.ts";
+import type { Bucket } from "../../storage/bucket/bucket.ts";
+import { basePartOf } from "../../storage/bucket/objects.ts";
+import { allSegments } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { isEvicted } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { badEntryPage, badEntryText, EntryError } from "../../storage/entry-error.ts";
+import { replacing } from "../advance-counters.ts";
+import { bootstrapCluster, bootstrapState, whileLocked } from "../bootstrap.ts";
+import type { BootstrapParts, RestoredIds } from "../bootstrap.ts";
+import type { RestoreSpace } from "../restore-space.ts";
 import {
   catalogOf,
   chooseCluster,
   clustersIn,
   timeText,
   UnreachableTime,
-} from "./backup-catalog.js";
-import type { Base, Catalog } from "./backup-catalog.js";
-import { BucketCalls } from "./bucket-calls.js";
-import type { BucketCallsParts } from "./bucket-calls.js";
-import { forgetCluster } from "./forget-cluster.js";
-import { foreignMarkerOf, foreignMarkerText, forkText, isInFork } from "./forks.js";
-import type { ForeignMarker, Fork } from "./forks.js";
-import type { HistoryPrefix } from "./lineage.js";
-import { replaceWithHoles } from "./missing-files.js";
-import type { JournalSource, Reached, RestoreTarget } from "./replay-journal.js";
-import { restoreLogs } from "./restore-logs.js";
-import { copySegments, ownersOf } from "./segment-objects.js";
-import { successorsOf } from "./successors.js";
-import type { Successors } from "./successors.js";
+} from "./backup-catalog.ts";
+import type { Base, Catalog } from "./backup-catalog.ts";
+import { BucketCalls } from "./bucket-calls.ts";
+import type { BucketCallsParts } from "./bucket-calls.ts";
+import { forgetCluster } from "./forget-cluster.ts";
+import { foreignMarkerOf, foreignMarkerText, forkText, isInFork } from "./forks.ts";
+import type { ForeignMarker, Fork } from "./forks.ts";
+import type { HistoryPrefix } from "./lineage.ts";
+import { replaceWithHoles } from "./missing-files.ts";
+import type { JournalSource, Reached, RestoreTarget } from "./replay-journal.ts";
+import { restoreLogs } from "./restore-logs.ts";
+import { copySegments, ownersOf } from "./segment-objects.ts";
+import { successorsOf } from "./successors.ts";
+import type { Successors } from "./successors.ts";
 
 const damageRemedy = "to restore all other records, add --accept-damage";
 const wholeSegments = "which leaves out each whole segment, including its readable records";

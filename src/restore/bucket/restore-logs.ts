@@ -3,34 +3,34 @@
  * and the journal after it can rebuild a segment whose object is missing or damaged. If that
  * journal ends too early for the whole restore, only the segment's file is taken from it.
  */
-import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { withoutBucket } from "../../storage/bucket/bucket-state.js";
-import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { withoutBucket } from "../../storage/bucket/bucket-state.ts";
+import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
 import {
   bytesIn,
   logDirectory,
   namedDirectory,
   segmentPath,
-} from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { Replay } from "../replay.js";
-import type { RestoreSpace } from "../restore-space.js";
-import { writeCluster } from "../restore-writing.js";
-import { openBase, UnreachableTime } from "./backup-catalog.js";
-import type { Base } from "./backup-catalog.js";
-import { asDamage } from "./bucket-calls.js";
-import { historyPrefixOf, Lineage } from "./lineage.js";
-import type { HistoryPrefix } from "./lineage.js";
-import { downloadMissing, setAside, sparesDirectory } from "./missing-files.js";
-import type { LostSegment } from "./missing-files.js";
-import { prefetch } from "./prefetch.js";
-import { replayJournal } from "./replay-journal.js";
-import type { JournalSource, Reached } from "./replay-journal.js";
-import { downloadSegment, isStored, ownersOf } from "./segment-objects.js";
+} from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import { Replay } from "../replay.ts";
+import type { RestoreSpace } from "../restore-space.ts";
+import { writeCluster } from "../restore-writing.ts";
+import { openBase, UnreachableTime } from "./backup-catalog.ts";
+import type { Base } from "./backup-catalog.ts";
+import { asDamage } from "./bucket-calls.ts";
+import { historyPrefixOf, Lineage } from "./lineage.ts";
+import type { HistoryPrefix } from "./lineage.ts";
+import { downloadMissing, setAside, sparesDirectory } from "./missing-files.ts";
+import type { LostSegment } from "./missing-files.ts";
+import { prefetch } from "./prefetch.ts";
+import { replayJournal } from "./replay-journal.ts";
+import type { JournalSource, Reached } from "./replay-journal.ts";
+import { downloadSegment, isStored, ownersOf } from "./segment-objects.ts";
 
 interface Source extends JournalSource {
   readonly disk: Disk;

@@ -4,17 +4,17 @@
  */
 import { crc32 } from "node:zlib";
 
-import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
-import { objectBytesOf } from "../../storage/bucket/segment-object.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { CompressedFile, isCompressed } from "../../storage/commit-log/compressed-file.js";
-import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { DamageError } from "../../storage/damage.js";
-import type { StoredBytes } from "../../storage/commit-log/segment-bytes.js";
-import { asDamage, checkedBytesMax, objectOf } from "./bucket-calls.js";
-import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
-import { prefetch } from "./prefetch.js";
+import { BucketError, isNotFound } from "../../storage/bucket/bucket.ts";
+import { objectBytesOf } from "../../storage/bucket/segment-object.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { CompressedFile, isCompressed } from "../../storage/commit-log/compressed-file.ts";
+import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { DamageError } from "../../storage/damage.ts";
+import type { StoredBytes } from "../../storage/commit-log/segment-bytes.ts";
+import { asDamage, checkedBytesMax, objectOf } from "./bucket-calls.ts";
+import type { BucketCalls, ClusterObject } from "./bucket-calls.ts";
+import { prefetch } from "./prefetch.ts";
 
 /** The cluster that is restored, and then those whose objects it may not have copied yet. */
 export type Owners = readonly [own: string, ...sources: string[]];

@@ -7,11 +7,11 @@
  *
  * Invariant: the objects of another cluster never make a restore fail.
  */
-import { BucketError } from "../../storage/bucket/bucket.js";
-import { DamageError } from "../../storage/damage.js";
-import { newestBaseOf } from "./backup-catalog.js";
-import type { BucketCalls } from "./bucket-calls.js";
-import { prefetch } from "./prefetch.js";
+import { BucketError } from "../../storage/bucket/bucket.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { newestBaseOf } from "./backup-catalog.ts";
+import type { BucketCalls } from "./bucket-calls.ts";
+import { prefetch } from "./prefetch.ts";
 
 /** An estimate of the memory for reading the start of a base. It limits the concurrent reads. */
 const baseBytes = 32 * 1024 * 1024;

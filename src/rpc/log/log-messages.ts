@@ -3,31 +3,31 @@
  *
  * wire/records.ts converts the records in them.
  */
-import { conditionsIn } from "../../common/api/append-batching.js";
-import { checkDetails } from "../../common/api/whole-record.js";
-import { ProglogError } from "../../common/errors.js";
+import { conditionsIn } from "../../common/api/append-batching.ts";
+import { checkDetails } from "../../common/api/whole-record.ts";
+import { ProglogError } from "../../common/errors.ts";
 import {
   checkEncodable,
   countRecords,
   encodeRecords,
   recordBytes,
   recordHeaderBytes,
-} from "../../common/record.js";
-import type { NewContent } from "../../common/record.js";
-import type { ProduceResponse, Server } from "../../gen/log/v1/log.js";
-import { isCommitted } from "../../service/api.js";
+} from "../../common/record.ts";
+import type { NewContent } from "../../common/record.ts";
+import type { ProduceResponse, Server } from "../../gen/log/v1/log.ts";
+import { isCommitted } from "../../service/api.ts";
 import type {
   AppendAnswer,
   AppendRequest,
   ClusterStatus,
   MemberStatus,
   WriteConcern,
-} from "../../service/api.js";
-import { namedProducer, producerFrom, relayedProducer } from "../../service/records/producer.js";
-import type { ProducerSequence } from "../../service/records/producer.js";
-import type { BatchRequest } from "../../wire/log-codec.js";
-import type { SplitRequest } from "../../wire/many-headers.js";
-import { contentFromWire, offsetFrom } from "../../wire/records.js";
+} from "../../service/api.ts";
+import { namedProducer, producerFrom, relayedProducer } from "../../service/records/producer.ts";
+import type { ProducerSequence } from "../../service/records/producer.ts";
+import type { BatchRequest } from "../../wire/log-codec.ts";
+import type { SplitRequest } from "../../wire/many-headers.ts";
+import { contentFromWire, offsetFrom } from "../../wire/records.ts";
 
 /** A record to append, and its conditions. */
 export interface SingleAppend {

@@ -7,48 +7,48 @@
  */
 import type { Server, ServiceDefinition } from "@grpc/grpc-js";
 
-import { linkedAbort } from "../../common/abort.js";
-import type { WorkBudget } from "../../common/work-budget.js";
-import { LogService as logDefinition } from "../../gen/log/v1/log.js";
+import { linkedAbort } from "../../common/abort.ts";
+import type { WorkBudget } from "../../common/work-budget.ts";
+import { LogService as logDefinition } from "../../gen/log/v1/log.ts";
 import type {
   ConsumeRequest,
   ConsumeResponse,
   GetServersResponse,
   ProduceRequest,
   ProduceResponse,
-} from "../../gen/log/v1/log.js";
-import type { LogScope } from "../../security/log-scope.js";
-import { waitsForReplication } from "../../service/api.js";
-import type { ClusterService, LogService } from "../../service/api.js";
-import { recordsOf } from "../../service/log-sources.js";
-import type { LogFields } from "../../service/log-sources.js";
-import { freeBytesMax } from "../../service/readers/reader-memory.js";
-import type { ReaderMemory } from "../../service/readers/reader-memory.js";
-import { Tails } from "../../service/records/tails.js";
+} from "../../gen/log/v1/log.ts";
+import type { LogScope } from "../../security/log-scope.ts";
+import { waitsForReplication } from "../../service/api.ts";
+import type { ClusterService, LogService } from "../../service/api.ts";
+import { recordsOf } from "../../service/log-sources.ts";
+import type { LogFields } from "../../service/log-sources.ts";
+import { freeBytesMax } from "../../service/readers/reader-memory.ts";
+import type { ReaderMemory } from "../../service/readers/reader-memory.ts";
+import { Tails } from "../../service/records/tails.ts";
 import {
   decodeProduceRequest,
   encodeBatchResponse,
   encodeConsumedBatch,
-} from "../../wire/log-codec.js";
-import { encodeConsumeResponse } from "../../wire/many-headers.js";
-import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
-import { addMethods } from "../operations.js";
-import { requireDecoded, tryDecode, withLenientDecoding } from "../server/call-gate.js";
-import type { CallContext } from "../server/call-gate.js";
-import type { ServedMethod } from "../shared-calls.js";
-import { consumeBatches, consumeStream, kindOfBatches } from "./consume-streams.js";
-import type { ConsumeParts } from "./consume-streams.js";
+} from "../../wire/log-codec.ts";
+import { encodeConsumeResponse } from "../../wire/many-headers.ts";
+import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.ts";
+import { addMethods } from "../operations.ts";
+import { requireDecoded, tryDecode, withLenientDecoding } from "../server/call-gate.ts";
+import type { CallContext } from "../server/call-gate.ts";
+import type { ServedMethod } from "../shared-calls.ts";
+import { consumeBatches, consumeStream, kindOfBatches } from "./consume-streams.ts";
+import type { ConsumeParts } from "./consume-streams.ts";
 import {
   appendRequestFrom,
   produceResponseFrom,
   serversFrom,
   singleAppendFrom,
   tooFewCopiesFrom,
-} from "./log-messages.js";
-import { ProduceBatchStream } from "./produce-batch.js";
-import type { ProduceBatchCall } from "./produce-batch.js";
-import { ProduceStream } from "./produce-stream.js";
-import type { ProduceParts, ProduceStreamCall } from "./produce-stream.js";
+} from "./log-messages.ts";
+import { ProduceBatchStream } from "./produce-batch.ts";
+import type { ProduceBatchCall } from "./produce-batch.ts";
+import { ProduceStream } from "./produce-stream.ts";
+import type { ProduceParts, ProduceStreamCall } from "./produce-stream.ts";
 
 const identity = (wire: Buffer): Buffer => wire;
 

@@ -11,27 +11,27 @@
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
-import { canJoin, perMessageMax } from "../../common/api/append-batching.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { ProduceRequest, ProduceResponse } from "../../gen/log/v1/log.js";
-import type { Span, Tracer } from "../../observability/tracing.js";
-import { waitsForReplication } from "../../service/api.js";
-import type { AppendAnswer } from "../../service/api.js";
-import { recordsOf } from "../../service/log-sources.js";
-import type { LogSources } from "../../service/log-sources.js";
-import type { RpcOptions } from "../options.js";
-import { requireDecoded } from "../server/call-gate.js";
-import type { CallContext, CallGate, Decoded } from "../server/call-gate.js";
-import { endBatch, traceStreamed } from "../server/call-span.js";
+import { canJoin, perMessageMax } from "../../common/api/append-batching.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { ProduceRequest, ProduceResponse } from "../../gen/log/v1/log.ts";
+import type { Span, Tracer } from "../../observability/tracing.ts";
+import { waitsForReplication } from "../../service/api.ts";
+import type { AppendAnswer } from "../../service/api.ts";
+import { recordsOf } from "../../service/log-sources.ts";
+import type { LogSources } from "../../service/log-sources.ts";
+import type { RpcOptions } from "../options.ts";
+import { requireDecoded } from "../server/call-gate.ts";
+import type { CallContext, CallGate, Decoded } from "../server/call-gate.ts";
+import { endBatch, traceStreamed } from "../server/call-span.ts";
 import {
   appendRequestFrom,
   produceResponseFrom,
   singleAppendFrom,
   tooFewCopiesFrom,
-} from "./log-messages.js";
-import type { SingleAppend } from "./log-messages.js";
-import { StreamBackpressure } from "./stream-backpressure.js";
+} from "./log-messages.ts";
+import type { SingleAppend } from "./log-messages.ts";
+import { StreamBackpressure } from "./stream-backpressure.ts";
 
 export type ProduceStreamCall = ServerDuplexStream<Decoded<ProduceRequest>, ProduceResponse>;
 

@@ -11,12 +11,12 @@
  */
 import { Metadata, status } from "@grpc/grpc-js";
 
-import { whyTooOld } from "../../common/formats.js";
-import { parseTags, tagsText } from "../../common/tags.js";
-import type { Member, NodeId } from "../../raft/message.js";
-import type { NodeInfo } from "../../replica/transport.js";
-import { parseAddress } from "../../wire/addresses.js";
-import { clusterIdKey } from "../../wire/node-connection.js";
+import { whyTooOld } from "../../common/formats.ts";
+import { parseTags, tagsText } from "../../common/tags.ts";
+import type { Member, NodeId } from "../../raft/message.ts";
+import type { NodeInfo } from "../../replica/transport.ts";
+import { parseAddress } from "../../wire/addresses.ts";
+import { clusterIdKey } from "../../wire/node-connection.ts";
 
 /**
  * The streams to a peer: `bulk` for entries, and `control` for messages that must not wait behind

@@ -13,18 +13,18 @@ import { isIP } from "node:net";
 
 import type { ClientDuplexStream, Metadata } from "@grpc/grpc-js";
 
-import type { Clock, Timer } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
-import type { ExchangeResponse } from "../../gen/raft/v1/raft.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Message } from "../../raft/message.js";
-import type { Peer } from "../../replica/transport.js";
-import { parseAddress } from "../../wire/addresses.js";
-import type { Address } from "../../wire/addresses.js";
-import { callDirectly } from "../../wire/link/direct.js";
-import type { ManagedChannel } from "../../wire/managed-channel.js";
-import type { PeerStreamKind } from "./peer-handshake.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import type { Random } from "../../common/random.ts";
+import { RaftService } from "../../gen/raft/v1/raft.ts";
+import type { ExchangeResponse } from "../../gen/raft/v1/raft.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Message } from "../../raft/message.ts";
+import type { Peer } from "../../replica/transport.ts";
+import { parseAddress } from "../../wire/addresses.ts";
+import type { Address } from "../../wire/addresses.ts";
+import { callDirectly } from "../../wire/link/direct.ts";
+import type { ManagedChannel } from "../../wire/managed-channel.ts";
+import type { PeerStreamKind } from "./peer-handshake.ts";
 
 export interface PeerStreamLimits {
   readonly queueBytesMax: number;

@@ -19,34 +19,34 @@ import type {
   ServerWritableStream,
 } from "@grpc/grpc-js";
 
-import { assert } from "../../common/assert.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { LogThrottle } from "../../common/log-throttle.js";
-import type { Random } from "../../common/random.js";
+import { assert } from "../../common/assert.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { LogThrottle } from "../../common/log-throttle.ts";
+import type { Random } from "../../common/random.ts";
 import type {
   ExchangeResponse,
   FetchSnapshotRequest,
   FetchSnapshotResponse,
   ReadSegmentRequest,
   ReadSegmentResponse,
-} from "../../gen/raft/v1/raft.js";
-import type { Member, Message, NodeId } from "../../raft/message.js";
-import { isBulk } from "../../replica/transport.js";
-import type { NodeInfo, Peer, Transport } from "../../replica/transport.js";
-import type { Address } from "../../wire/addresses.js";
-import { serveDirectly } from "../../wire/link/direct.js";
-import { openManagedChannel, wideWindowBytes } from "../../wire/managed-channel.js";
-import { NameLookups } from "./name-lookups.js";
-import { handshakeMetadata, isRefusal, peerStreamKinds, readHandshake } from "./peer-handshake.js";
-import type { Handshake, PeerStreamKind, Refusal } from "./peer-handshake.js";
-import { PeerStream } from "./peer-stream.js";
-import type { PeerStreamLimits, PeerStreamPort } from "./peer-stream.js";
-import { MessageEncoder, decodeMessage } from "./raft-codec.js";
-import { readSegment } from "./segment-call.js";
-import type { PeerTarget } from "./segment-call.js";
-import { readSnapshot } from "./snapshot-stream.js";
+} from "../../gen/raft/v1/raft.ts";
+import type { Member, Message, NodeId } from "../../raft/message.ts";
+import { isBulk } from "../../replica/transport.ts";
+import type { NodeInfo, Peer, Transport } from "../../replica/transport.ts";
+import type { Address } from "../../wire/addresses.ts";
+import { serveDirectly } from "../../wire/link/direct.ts";
+import { openManagedChannel, wideWindowBytes } from "../../wire/managed-channel.ts";
+import { NameLookups } from "./name-lookups.ts";
+import { handshakeMetadata, isRefusal, peerStreamKinds, readHandshake } from "./peer-handshake.ts";
+import type { Handshake, PeerStreamKind, Refusal } from "./peer-handshake.ts";
+import { PeerStream } from "./peer-stream.ts";
+import type { PeerStreamLimits, PeerStreamPort } from "./peer-stream.ts";
+import { MessageEncoder, decodeMessage } from "./raft-codec.ts";
+import { readSegment } from "./segment-call.ts";
+import type { PeerTarget } from "./segment-call.ts";
+import { readSnapshot } from "./snapshot-stream.ts";
 
 type InboundCall = ServerDuplexStream<Buffer, ExchangeResponse>;
 type InboundStream =

@@ -15,25 +15,25 @@
  *     varints, numbered from 1 in the order of `valuesOf`. Only field 5 of an append request is
  *     different: the frames of its entries, as bytes.
  */
-import { assertNever, assertSafe } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import { fitnesses } from "../../raft/message.js";
+import { assertNever, assertSafe } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { fitnesses } from "../../raft/message.ts";
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
   Entry,
   Message,
   NodeId,
-} from "../../raft/message.js";
-import { decodeEntries, encodeEntries } from "../../replica/entry-frame.js";
-import type { TimedMessage } from "../../replica/transport.js";
+} from "../../raft/message.ts";
+import { decodeEntries, encodeEntries } from "../../replica/entry-frame.ts";
+import type { TimedMessage } from "../../replica/transport.ts";
 import {
   FieldReader,
   FieldWriter,
   fieldBytes,
   lengthFieldBytes,
   presentLengthFieldBytes,
-} from "../../wire/protobuf.js";
+} from "../../wire/protobuf.ts";
 
 /** The two ends of a stream, from its handshake. */
 export interface Ends {

@@ -14,23 +14,23 @@ import type {
   StatusObject,
 } from "@grpc/grpc-js";
 
-import { InvariantError } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
+import { InvariantError } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { RaftService } from "../../gen/raft/v1/raft.ts";
 import type {
   ExchangeResponse,
   FetchSnapshotRequest,
   FetchSnapshotResponse,
   ReadSegmentRequest,
   ReadSegmentResponse,
-} from "../../gen/raft/v1/raft.js";
-import { isRefusal } from "./peer-handshake.js";
-import { endWith } from "./peer-transport.js";
-import type { PeerTransport } from "./peer-transport.js";
-import { errorCodeKey } from "./segment-call.js";
-import type { SegmentHandler } from "./segment-wire.js";
-import { sendSnapshot } from "./snapshot-stream.js";
-import type { SnapshotHandler } from "./snapshot-stream.js";
+} from "../../gen/raft/v1/raft.ts";
+import { isRefusal } from "./peer-handshake.ts";
+import { endWith } from "./peer-transport.ts";
+import type { PeerTransport } from "./peer-transport.ts";
+import { errorCodeKey } from "./segment-call.ts";
+import type { SegmentHandler } from "./segment-wire.ts";
+import { sendSnapshot } from "./snapshot-stream.ts";
+import type { SnapshotHandler } from "./snapshot-stream.ts";
 
 const identity = (wire: Buffer): Buffer => wire;
 

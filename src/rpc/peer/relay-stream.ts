@@ -14,24 +14,24 @@
  * - A producer's id is sent as it is in the log, with its prefix. The call's metadata marks the
  *   call as relayed, so that the leader doesn't add the prefix again.
  */
-import { BatchStream } from "../../client/grpc/produce/batch-stream.js";
-import type { NodeCalls } from "../../client/grpc/node-calls.js";
+import { BatchStream } from "../../client/grpc/produce/batch-stream.ts";
+import type { NodeCalls } from "../../client/grpc/node-calls.ts";
 import {
   canJoin,
   conditionsIn,
   perMessageMax,
   textBytesOf,
-} from "../../common/api/append-batching.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { countRecords } from "../../common/record.js";
-import { tracesMax } from "../../common/traceparent.js";
-import type { AppendAnswer, AppendRequest } from "../../service/api.js";
-import { producerIdBytesMax } from "../../state-machine/command.js";
-import { withoutRefusal } from "../../wire/call-errors.js";
-import { fromProduceError } from "../../wire/described-error.js";
-import type { BatchRequest, BatchResponse } from "../../wire/log-codec.js";
-import { copyFields } from "../log/log-messages.js";
+} from "../../common/api/append-batching.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { countRecords } from "../../common/record.ts";
+import { tracesMax } from "../../common/traceparent.ts";
+import type { AppendAnswer, AppendRequest } from "../../service/api.ts";
+import { producerIdBytesMax } from "../../state-machine/command.ts";
+import { withoutRefusal } from "../../wire/call-errors.ts";
+import { fromProduceError } from "../../wire/described-error.ts";
+import type { BatchRequest, BatchResponse } from "../../wire/log-codec.ts";
+import { copyFields } from "../log/log-messages.ts";
 
 export interface RelayLimits {
   /** Maximum number of appends to one leader that wait for answers. */

@@ -6,15 +6,15 @@
 import { status } from "@grpc/grpc-js";
 import type { Metadata, ServiceError } from "@grpc/grpc-js";
 
-import type { Clock, Timer } from "../../common/clock.js";
-import { isErrorCode, ProglogError } from "../../common/errors.js";
-import { setIdleTimer } from "../../common/idle-timeout.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
-import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
-import type { Peer } from "../../replica/transport.js";
-import { requireAddress } from "../../wire/addresses.js";
-import type { Address } from "../../wire/addresses.js";
-import type { ManagedChannel } from "../../wire/managed-channel.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { isErrorCode, ProglogError } from "../../common/errors.ts";
+import { setIdleTimer } from "../../common/idle-timeout.ts";
+import { RaftService } from "../../gen/raft/v1/raft.ts";
+import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.ts";
+import type { Peer } from "../../replica/transport.ts";
+import { requireAddress } from "../../wire/addresses.ts";
+import type { Address } from "../../wire/addresses.ts";
+import type { ManagedChannel } from "../../wire/managed-channel.ts";
 
 /** The trailer with the code of a ProglogError. */
 export const errorCodeKey = "proglog-code";

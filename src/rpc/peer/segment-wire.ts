@@ -4,16 +4,16 @@
  */
 import { crc32 } from "node:zlib";
 
-import { ProglogError } from "../../common/errors.js";
-import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.ts";
 import type {
   SegmentAnswer,
   SegmentRequest,
   SegmentSource,
-} from "../../replica/repair/segment-exchange.js";
-import { segmentId } from "../../storage/commit-log/segment.js";
-import type { SegmentId } from "../../storage/commit-log/segment.js";
-import type { PeerTransport } from "./peer-transport.js";
+} from "../../replica/repair/segment-exchange.ts";
+import { segmentId } from "../../storage/commit-log/segment.ts";
+import type { SegmentId } from "../../storage/commit-log/segment.ts";
+import type { PeerTransport } from "./peer-transport.ts";
 
 type WireId = Pick<ReadSegmentRequest, "log" | "baseOffset" | "generation">;
 

@@ -7,12 +7,12 @@
  */
 import type { ClientReadableStream, ServerWritableStream, ServiceError } from "@grpc/grpc-js";
 
-import { ProglogError } from "../../common/errors.js";
-import { setIdleTimer } from "../../common/idle-timeout.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
-import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.js";
-import { dial, peerError } from "./segment-call.js";
-import type { PeerTarget } from "./segment-call.js";
+import { ProglogError } from "../../common/errors.ts";
+import { setIdleTimer } from "../../common/idle-timeout.ts";
+import { RaftService } from "../../gen/raft/v1/raft.ts";
+import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.ts";
+import { dial, peerError } from "./segment-call.ts";
+import type { PeerTarget } from "./segment-call.ts";
 
 /**
  * Sends a snapshot part by part. `write` resolves when the next part may follow. If the receiver

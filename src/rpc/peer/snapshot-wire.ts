@@ -8,24 +8,24 @@
  */
 import { crc32 } from "node:zlib";
 
-import { nextTurn } from "../../common/callbacks.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
+import { nextTurn } from "../../common/callbacks.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
 import type {
   FetchSnapshotRequest,
   FetchSnapshotResponse,
   SegmentChunk,
-} from "../../gen/raft/v1/raft.js";
+} from "../../gen/raft/v1/raft.ts";
 import type {
   SnapshotPart,
   SnapshotRequest,
   SnapshotSource,
-} from "../../replica/snapshot/snapshot-parts.js";
-import { CheckpointReader, checkpointTexts } from "../../storage/checkpoint/checkpoint-text.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import type { PeerTransport } from "./peer-transport.js";
-import { idFromWire, idToWire } from "./segment-wire.js";
-import type { SnapshotHandler } from "./snapshot-stream.js";
+} from "../../replica/snapshot/snapshot-parts.ts";
+import { CheckpointReader, checkpointTexts } from "../../storage/checkpoint/checkpoint-text.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import type { PeerTransport } from "./peer-transport.ts";
+import { idFromWire, idToWire } from "./segment-wire.ts";
+import type { SnapshotHandler } from "./snapshot-stream.ts";
 
 /** The largest piece of a checkpoint in one message. */
 const pieceBytesMax = 1024 * 1024;

@@ -9,18 +9,18 @@
 import { ResponderBuilder, ServerInterceptingCall, ServerListenerBuilder } from "@grpc/grpc-js";
 import type { Metadata, ServerInterceptor } from "@grpc/grpc-js";
 
-import { operationNames, operations } from "../../common/api/operations.js";
-import { ProglogError } from "../../common/errors.js";
-import { bearerOf } from "../../security/access.js";
-import type { Right } from "../../security/access.js";
-import { AuthContext } from "../../security/auth-context.js";
-import type { AuthServices } from "../../security/auth-context.js";
-import { everyLog, LogScope } from "../../security/log-scope.js";
-import type { Permissions } from "../../security/permissions.js";
-import { bindings, methodOf } from "../../wire/bindings.js";
-import type { TlsListener } from "../../wire/tls/tls-listener.js";
-import { statusFrom } from "./grpc-errors.js";
-import { boundMessages } from "./grpc-internals.js";
+import { operationNames, operations } from "../../common/api/operations.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { bearerOf } from "../../security/access.ts";
+import type { Right } from "../../security/access.ts";
+import { AuthContext } from "../../security/auth-context.ts";
+import type { AuthServices } from "../../security/auth-context.ts";
+import { everyLog, LogScope } from "../../security/log-scope.ts";
+import type { Permissions } from "../../security/permissions.ts";
+import { bindings, methodOf } from "../../wire/bindings.ts";
+import type { TlsListener } from "../../wire/tls/tls-listener.ts";
+import { statusFrom } from "./grpc-errors.ts";
+import { boundMessages } from "./grpc-internals.ts";
 
 const methodRights: Readonly<Record<string, Right>> = {
   "/log.v1.Log/Consume": "read",

@@ -21,27 +21,27 @@ import type {
 } from "@grpc/grpc-js";
 import { Metadata, status } from "@grpc/grpc-js";
 
-import { BusySignal } from "../../common/busy-signal.js";
-import { ProglogError, stopping } from "../../common/errors.js";
-import { callWork } from "../../common/work-budget.js";
-import type { Lane, LaneName, WorkBudget } from "../../common/work-budget.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Span, Tracer } from "../../observability/tracing.js";
-import type { NodeIdentity } from "../../service/api.js";
-import { StreamPermits } from "../../service/records/stream-permits.js";
-import type { StreamKind, StreamRefusals } from "../../service/records/stream-permits.js";
-import { bindings, methodOf } from "../../wire/bindings.js";
-import { callsPath } from "../../wire/calls-codec.js";
-import { produceBatchMethod } from "../../wire/log-codec.js";
-import { busyKey, forwardedKey, localKey } from "../../wire/node-connection.js";
-import type { RpcOptions } from "../options.js";
-import { Admissions } from "./access-check.js";
-import type { Admission } from "./access-check.js";
-import { endCall, traceCall, traceIdOf, traceparentOf } from "./call-span.js";
-import type { TracedCall } from "./call-span.js";
-import { checkCluster } from "./cluster-check.js";
-import { isUnexpected, statusCode, statusFrom } from "./grpc-errors.js";
-import { cutCall } from "./grpc-internals.js";
+import { BusySignal } from "../../common/busy-signal.ts";
+import { ProglogError, stopping } from "../../common/errors.ts";
+import { callWork } from "../../common/work-budget.ts";
+import type { Lane, LaneName, WorkBudget } from "../../common/work-budget.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Span, Tracer } from "../../observability/tracing.ts";
+import type { NodeIdentity } from "../../service/api.ts";
+import { StreamPermits } from "../../service/records/stream-permits.ts";
+import type { StreamKind, StreamRefusals } from "../../service/records/stream-permits.ts";
+import { bindings, methodOf } from "../../wire/bindings.ts";
+import { callsPath } from "../../wire/calls-codec.ts";
+import { produceBatchMethod } from "../../wire/log-codec.ts";
+import { busyKey, forwardedKey, localKey } from "../../wire/node-connection.ts";
+import type { RpcOptions } from "../options.ts";
+import { Admissions } from "./access-check.ts";
+import type { Admission } from "./access-check.ts";
+import { endCall, traceCall, traceIdOf, traceparentOf } from "./call-span.ts";
+import type { TracedCall } from "./call-span.ts";
+import { checkCluster } from "./cluster-check.ts";
+import { isUnexpected, statusCode, statusFrom } from "./grpc-errors.ts";
+import { cutCall } from "./grpc-internals.ts";
 
 /** Replaces a message that can't be decoded, so that the handler can answer with a reason. */
 const undecodable: unique symbol = Symbol("undecodable");

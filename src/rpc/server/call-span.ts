@@ -6,13 +6,13 @@
 import type { ServerUnaryCall, StatusObject } from "@grpc/grpc-js";
 import { status } from "@grpc/grpc-js";
 
-import { errorTable, isErrorCode } from "../../common/errors.js";
-import { parseTraceparent, withState } from "../../common/traceparent.js";
-import { LogService } from "../../gen/log/v1/log.js";
-import type { Span, SpanAttributes, Tracer } from "../../observability/tracing.js";
-import { parseAddress } from "../../wire/addresses.js";
-import { produceBatchMethod } from "../../wire/log-codec.js";
-import { traceparentKey } from "../../wire/node-connection.js";
+import { errorTable, isErrorCode } from "../../common/errors.ts";
+import { parseTraceparent, withState } from "../../common/traceparent.ts";
+import { LogService } from "../../gen/log/v1/log.ts";
+import type { Span, SpanAttributes, Tracer } from "../../observability/tracing.ts";
+import { parseAddress } from "../../wire/addresses.ts";
+import { produceBatchMethod } from "../../wire/log-codec.ts";
+import { traceparentKey } from "../../wire/node-connection.ts";
 
 /** The service that appends and reads records. Calls of other services aren't traced. */
 const tracedService = "log.v1.Log/";

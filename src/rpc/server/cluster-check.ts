@@ -5,9 +5,9 @@
  */
 import type { Metadata } from "@grpc/grpc-js";
 
-import type { NodeIdentity } from "../../service/api.js";
-import { checkClusterId } from "../../service/cluster/cluster-id-check.js";
-import { clusterIdKey } from "../../wire/node-connection.js";
+import type { NodeIdentity } from "../../service/api.ts";
+import { checkClusterId } from "../../service/cluster/cluster-id-check.ts";
+import { clusterIdKey } from "../../wire/node-connection.ts";
 
 /** @throws the errors of `checkClusterId`. */
 export function checkCluster(metadata: Metadata, identify: () => NodeIdentity): void {

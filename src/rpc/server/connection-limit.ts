@@ -10,8 +10,8 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import type { Server, Socket } from "node:net";
 
-import { forwardedKey } from "../../wire/node-connection.js";
-import { keyOf } from "../../wire/tls/tls-listener.js";
+import { forwardedKey } from "../../wire/node-connection.ts";
+import { keyOf } from "../../wire/tls/tls-listener.ts";
 
 /** A member needs about five connections. */
 export const spareConnections = 64;

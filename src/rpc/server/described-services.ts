@@ -9,11 +9,11 @@ import { nestedTypes } from "@bufbuild/protobuf/reflect";
 import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import { status } from "@grpc/grpc-js";
 
-import { descriptors } from "../../gen/descriptors.js";
+import { descriptors } from "../../gen/descriptors.ts";
 import type {
   ServerReflectionRequest,
   ServerReflectionResponse,
-} from "../../gen/grpc/reflection/v1/reflection.js";
+} from "../../gen/grpc/reflection/v1/reflection.ts";
 
 type Answer = NonNullable<ServerReflectionResponse["messageResponse"]>;
 

@@ -7,12 +7,12 @@
 import { Metadata, status } from "@grpc/grpc-js";
 import type { StatusObject } from "@grpc/grpc-js";
 
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorFields } from "../../common/errors.js";
-import type { Any } from "../../gen/google/protobuf/any.js";
-import { ErrorInfo, RetryInfo } from "../../gen/google/rpc/error_details.js";
-import { Status } from "../../gen/google/rpc/status.js";
-import type { ProduceError } from "../../gen/log/v1/log.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorFields } from "../../common/errors.ts";
+import type { Any } from "../../gen/google/protobuf/any.ts";
+import { ErrorInfo, RetryInfo } from "../../gen/google/rpc/error_details.ts";
+import { Status } from "../../gen/google/rpc/status.ts";
+import type { ProduceError } from "../../gen/log/v1/log.ts";
 import {
   detailTypePrefix,
   errorDomain,
@@ -20,8 +20,8 @@ import {
   retryAfterField,
   statusDetailsKey,
   takenToText,
-} from "../../wire/described-error.js";
-import type { TextFields } from "../../wire/described-error.js";
+} from "../../wire/described-error.ts";
+import type { TextFields } from "../../wire/described-error.ts";
 
 /** The delay before a retry, unless the error has its own. */
 const retryAfterMsDefault = 1000;

@@ -9,8 +9,8 @@ import { Server as NetServer } from "node:net";
 
 import type { Server, ServerInterceptingCallInterface as Call } from "@grpc/grpc-js";
 
-import { noteDiscard } from "../../common/discards.js";
-import { innermost } from "../../wire/link/direct.js";
+import { noteDiscard } from "../../common/discards.ts";
+import { innermost } from "../../wire/link/direct.ts";
 
 /** The part of a call that assembles messages. */
 interface Decoder {

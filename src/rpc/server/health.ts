@@ -7,17 +7,17 @@
 import { status } from "@grpc/grpc-js";
 import type { Server, ServerWritableStream } from "@grpc/grpc-js";
 
-import type { Clock, Timer } from "../../common/clock.js";
+import type { Clock, Timer } from "../../common/clock.ts";
 import {
   HealthCheckResponse_ServingStatus,
   HealthService,
-} from "../../gen/grpc/health/v1/health.js";
+} from "../../gen/grpc/health/v1/health.ts";
 import type {
   HealthCheckRequest,
   HealthCheckResponse,
   HealthServer,
-} from "../../gen/grpc/health/v1/health.js";
-import type { CallGate } from "./call-gate.js";
+} from "../../gen/grpc/health/v1/health.ts";
+import type { CallGate } from "./call-gate.ts";
 
 /** The service name for liveness probes. Its status is SERVING even while the node isn't ready. */
 const liveName = "liveness";

@@ -12,12 +12,12 @@ import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 
 import type { ChannelOptions, Server } from "@grpc/grpc-js";
 
-import type { Clock } from "../../common/clock.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
-import { watchSession } from "../../wire/link/session-link.js";
-import { messageLimits, windowBytes } from "../../wire/managed-channel.js";
-import type { ChannelLimits } from "../../wire/managed-channel.js";
-import { addHttp2Options, listenersOf } from "./grpc-internals.js";
+import type { Clock } from "../../common/clock.ts";
+import { RaftService } from "../../gen/raft/v1/raft.ts";
+import { watchSession } from "../../wire/link/session-link.ts";
+import { messageLimits, windowBytes } from "../../wire/managed-channel.ts";
+import type { ChannelLimits } from "../../wire/managed-channel.ts";
+import { addHttp2Options, listenersOf } from "./grpc-internals.ts";
 
 /** Options for a node's gRPC server. */
 export function serverChannelOptions(limits: ChannelLimits = {}): ChannelOptions {

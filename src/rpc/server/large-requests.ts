@@ -10,10 +10,10 @@ import type { ServerHttp2Stream } from "node:http2";
 
 import type { ServerInterceptingCallInterface as Call } from "@grpc/grpc-js";
 
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { statusFrom } from "./grpc-errors.js";
-import { discardMessages, partsOf } from "./grpc-internals.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { statusFrom } from "./grpc-errors.ts";
+import { discardMessages, partsOf } from "./grpc-internals.ts";
 
 /** The limit on calls is enough for smaller requests. */
 const largeBytesMin = 16 * 1024;

@@ -17,16 +17,16 @@ import type {
   ServerInterceptor,
 } from "@grpc/grpc-js";
 
-import type { Clock } from "../../common/clock.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
+import type { Clock } from "../../common/clock.ts";
+import { RaftService } from "../../gen/raft/v1/raft.ts";
 import {
   discardMessages,
   dropParts,
   liftDeadlineAtAnswer,
   missingFieldsOf,
   partsOf,
-} from "./grpc-internals.js";
-import { LargeRequests } from "./large-requests.js";
+} from "./grpc-internals.ts";
+import { LargeRequests } from "./large-requests.ts";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
 const partOverheadBytes = 256;

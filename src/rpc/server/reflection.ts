@@ -11,12 +11,12 @@
 import { status } from "@grpc/grpc-js";
 import type { Server, ServerDuplexStream } from "@grpc/grpc-js";
 
-import { ServerReflectionService } from "../../gen/grpc/reflection/v1/reflection.js";
+import { ServerReflectionService } from "../../gen/grpc/reflection/v1/reflection.ts";
 import type {
   ServerReflectionRequest,
   ServerReflectionResponse,
-} from "../../gen/grpc/reflection/v1/reflection.js";
-import type { CallGate } from "./call-gate.js";
+} from "../../gen/grpc/reflection/v1/reflection.ts";
+import type { CallGate } from "./call-gate.ts";
 
 type ReflectionCall = ServerDuplexStream<ServerReflectionRequest, ServerReflectionResponse>;
 
@@ -39,7 +39,7 @@ export function addReflection(server: Server, gate: CallGate): void {
 function serve(call: ReflectionCall): void {
   // Requests wait until the descriptors are loaded.
   call.pause();
-  import("./described-services.js").then(
+  import("./described-services.ts").then(
     ({ describe }) => {
       call.on("data", (request: ServerReflectionRequest) => call.write(describe(request)));
       call.on("end", () => call.end());

@@ -2,10 +2,10 @@
  * The findings from the leader's checks of the bucket, and about how long the backup is kept.
  * They come from the leader's notes, so they need no request.
  */
-import type { CheckFacts, RetentionFacts } from "./facts.js";
-import { listed, warning } from "../explain/reader-findings.js";
-import { counted, timeText } from "../explain/types.js";
-import type { Finding } from "../explain/types.js";
+import type { CheckFacts, RetentionFacts } from "./facts.ts";
+import { listed, warning } from "../explain/reader-findings.ts";
+import { counted, timeText } from "../explain/types.ts";
+import type { Finding } from "../explain/types.ts";
 
 const hourMs = 60 * 60_000;
 

@@ -4,11 +4,11 @@
  * The highest value wins, and an increase applies immediately. A decrease applies a day after all
  * voters have it, or when an operator confirms it.
  */
-import { ProglogError } from "../../common/errors.js";
-import { basePeriodMs } from "./bases.js";
-import type { RetentionFacts } from "./facts.js";
-import { stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
+import { ProglogError } from "../../common/errors.ts";
+import { basePeriodMs } from "./bases.ts";
+import type { RetentionFacts } from "./facts.ts";
+import { stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
 
 /** A shorter time, except for 0, is probably a number that lacks its unit. */
 const plausibleMsMin = 60 * 60_000;

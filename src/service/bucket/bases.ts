@@ -5,18 +5,18 @@
  * late part of an earlier try can't get into it.
  * Asserted in `takeBase`.
  */
-import { assert } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import type { RateLimit } from "../../replica/rate-limit.js";
-import { BackupWriter } from "../../storage/backup-file.js";
-import { baseName, withChecksumInSteps } from "../../storage/bucket/objects.js";
-import type { BaseEnd } from "../../storage/bucket/objects.js";
-import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { BaseRow, Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import type { BucketLimits } from "./limits.js";
-import { readChecked } from "./offloading.js";
-import { change, keepMsOf, pause } from "./term.js";
-import type { TermParts } from "./term.js";
+import { assert } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { RateLimit } from "../../replica/rate-limit.ts";
+import { BackupWriter } from "../../storage/backup-file.ts";
+import { baseName, withChecksumInSteps } from "../../storage/bucket/objects.ts";
+import type { BaseEnd } from "../../storage/bucket/objects.ts";
+import { allSegments } from "../../storage/checkpoint/checkpoint.ts";
+import type { BaseRow, Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import type { BucketLimits } from "./limits.ts";
+import { readChecked } from "./offloading.ts";
+import { change, keepMsOf, pause } from "./term.ts";
+import type { TermParts } from "./term.ts";
 
 export interface BasesParts extends TermParts {
   readonly rateLimit: RateLimit;

@@ -6,23 +6,23 @@
  * Asserted in `#keyOf`. Tested in `test/unit/service/bucket/known-store-failures.test.ts`: "a
  * restored cluster, whose terms start again, expires only what is its own".
  */
-import { withTimeout } from "../../common/abort.js";
-import { assert } from "../../common/assert.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
-import type { Logger } from "../../observability/logger.js";
+import { withTimeout } from "../../common/abort.ts";
+import { assert } from "../../common/assert.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Random } from "../../common/random.ts";
+import type { Logger } from "../../observability/logger.ts";
 import {
   BucketError,
   isNotFound,
   KeptObjects,
   listAll,
   removeAll,
-} from "../../storage/bucket/bucket.js";
-import type { Bucket, BucketFault, ByteRange } from "../../storage/bucket/bucket.js";
-import { probeName, withChecksum } from "../../storage/bucket/objects.js";
-import type { BucketFacts } from "./facts.js";
-import type { BucketLimits } from "./limits.js";
+} from "../../storage/bucket/bucket.ts";
+import type { Bucket, BucketFault, ByteRange } from "../../storage/bucket/bucket.ts";
+import { probeName, withChecksum } from "../../storage/bucket/objects.ts";
+import type { BucketFacts } from "./facts.ts";
+import type { BucketLimits } from "./limits.ts";
 
 export interface BucketClientParts {
   readonly bucket: Bucket;

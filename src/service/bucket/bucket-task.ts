@@ -2,10 +2,10 @@
  * The background tasks that use the bucket. `BucketClient` logs failed requests, so a task logs
  * only its other failures.
  */
-import type { Logger } from "../../observability/logger.js";
-import type { Task } from "../../replica/background.js";
-import type { Replica } from "../../replica/replica.js";
-import { BucketError } from "../../storage/bucket/bucket.js";
+import type { Logger } from "../../observability/logger.ts";
+import type { Task } from "../../replica/background.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { BucketError } from "../../storage/bucket/bucket.ts";
 
 interface BucketTaskParts {
   readonly replica: Pick<Replica, "background">;

@@ -8,19 +8,19 @@
  * its successor's objects for orphans", "retention never reads the bucket, and objects stay while a
  * base needs them".
  */
-import { BucketError, KeptObjects } from "../../storage/bucket/bucket.js";
-import { journalRangeOf } from "../../storage/bucket/objects.js";
-import { markOf } from "../../storage/bucket/writers.js";
-import { Deadlines } from "../cleaning/deadlines.js";
-import { oldestNeeded } from "./bases.js";
-import type { Journal } from "./journal.js";
-import { lostButInBackup, mayBeInBackup } from "./last-copies.js";
-import { orphanStatusOf } from "./orphaned-objects.js";
-import type { OrphanStatus } from "./orphaned-objects.js";
-import { floorOf, scanBucket, storedSegments } from "./scan.js";
-import type { BucketScan, BucketScanParts } from "./scan.js";
-import { change, keepMsOf, stateOf } from "./term.js";
-import { interimVersions } from "./versions.js";
+import { BucketError, KeptObjects } from "../../storage/bucket/bucket.ts";
+import { journalRangeOf } from "../../storage/bucket/objects.ts";
+import { markOf } from "../../storage/bucket/writers.ts";
+import { Deadlines } from "../cleaning/deadlines.ts";
+import { oldestNeeded } from "./bases.ts";
+import type { Journal } from "./journal.ts";
+import { lostButInBackup, mayBeInBackup } from "./last-copies.ts";
+import { orphanStatusOf } from "./orphaned-objects.ts";
+import type { OrphanStatus } from "./orphaned-objects.ts";
+import { floorOf, scanBucket, storedSegments } from "./scan.ts";
+import type { BucketScan, BucketScanParts } from "./scan.ts";
+import { change, keepMsOf, stateOf } from "./term.ts";
+import { interimVersions } from "./versions.ts";
 
 export interface DeletionParts extends BucketScanParts {
   readonly journal: BucketScanParts["journal"] & Pick<Journal, "end">;

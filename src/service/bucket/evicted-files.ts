@@ -7,15 +7,15 @@
  * it has itself read from the bucket", "old segments leave every disk, and are read from the
  * bucket, after a crash too".
  */
-import type { Replica } from "../../replica/replica.js";
-import { isNotFound } from "../../storage/bucket/bucket.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.js";
-import { isEvicted, logDirectory, segmentOfFile } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { RoundRobin } from "./round-robin.js";
+import type { Replica } from "../../replica/replica.ts";
+import { isNotFound } from "../../storage/bucket/bucket.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.ts";
+import type { StoredRef } from "../../storage/commit-log/bucket/remote-segments.ts";
+import { isEvicted, logDirectory, segmentOfFile } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import { RoundRobin } from "./round-robin.ts";
 
 export interface EvictedFilesParts {
   readonly replica: Pick<Replica, "logs" | "checkpoint">;

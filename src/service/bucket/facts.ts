@@ -2,8 +2,8 @@
  * The bucket's status, as metrics and findings report it. It comes from the node's memory, so
  * reading it never waits for the bucket.
  */
-import type { BucketFault } from "../../storage/bucket/bucket.js";
-import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
+import type { BucketFault } from "../../storage/bucket/bucket.ts";
+import type { BucketNotes } from "../../storage/checkpoint/checkpoint.ts";
 
 export interface RetentionFacts {
   /** How far back the cluster keeps its backup. */

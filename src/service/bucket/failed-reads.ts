@@ -2,7 +2,7 @@
  * Collects the objects that this node failed to read, until the leader polls for them. The leader
  * then verifies each one itself, so a fault of this node doesn't count as damage in the bucket.
  */
-import type { ByteRange } from "../../storage/bucket/bucket.js";
+import type { ByteRange } from "../../storage/bucket/bucket.ts";
 
 /** Objects beyond this limit are ignored until a later read of them fails. */
 const namesMax = 64;

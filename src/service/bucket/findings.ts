@@ -6,14 +6,14 @@
  * Tested in `test/unit/service/explain-bucket.test.ts`: "without a bucket, nothing mentions one
  * until a log gets a local limit".
  */
-import { lossAdvice } from "../../common/api/damage.js";
-import type { BucketStatus } from "../../common/api/cluster-status.js";
-import type { BucketFault } from "../../storage/bucket/bucket.js";
-import type { BucketFacts } from "./facts.js";
-import { copyAdvice, explainChecks } from "./backup-findings.js";
-import { listed, warning } from "../explain/reader-findings.js";
-import { counted, timeText } from "../explain/types.js";
-import type { Finding, NamedMember } from "../explain/types.js";
+import { lossAdvice } from "../../common/api/damage.ts";
+import type { BucketStatus } from "../../common/api/cluster-status.ts";
+import type { BucketFault } from "../../storage/bucket/bucket.ts";
+import type { BucketFacts } from "./facts.ts";
+import { copyAdvice, explainChecks } from "./backup-findings.ts";
+import { listed, warning } from "../explain/reader-findings.ts";
+import { counted, timeText } from "../explain/types.ts";
+import type { Finding, NamedMember } from "../explain/types.ts";
 
 /** A log, or a topic, with `localBytes` or `localMs`. */
 export interface LimitedLog {

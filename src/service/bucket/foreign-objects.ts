@@ -2,9 +2,9 @@
  * Reports the objects that this cluster didn't write, or can't prove that it wrote. The leader logs
  * their names, because only an operator may delete them.
  */
-import { basePartOf, journalRangeOf } from "../../storage/bucket/objects.js";
-import type { BucketScan } from "./scan.js";
-import type { TermParts } from "./term.js";
+import { basePartOf, journalRangeOf } from "../../storage/bucket/objects.ts";
+import type { BucketScan } from "./scan.ts";
+import type { TermParts } from "./term.ts";
 
 const loggedMax = 1000;
 const examplesMax = 3;

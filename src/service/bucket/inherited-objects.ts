@@ -2,10 +2,10 @@
  * After a recovery, copies the objects of the former cluster to the new one's id. Until that is
  * done, readers fall back on the originals. It never deletes those.
  */
-import { isNotFound } from "../../storage/bucket/bucket.js";
-import { storedSegments } from "./scan.js";
-import { change, stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
+import { isNotFound } from "../../storage/bucket/bucket.ts";
+import { storedSegments } from "./scan.ts";
+import { change, stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
 
 /** The maximum number of copies per round, so that the leader's other work isn't starved. */
 const roundCountMax = 32;

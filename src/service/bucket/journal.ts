@@ -6,13 +6,13 @@
  * Asserted in `#upload`. Tested in `test/unit/service/bucket/operational-faults.test.ts`: "a
  * directory that was rolled back is noticed, even if it has outrun the journal".
  */
-import { assert } from "../../common/assert.js";
-import { sleep } from "../../common/clock.js";
-import type { Timer } from "../../common/clock.js";
-import { decodeEntries } from "../../replica/entry-frame.js";
-import { isForked } from "../../storage/bucket/bucket-state.js";
-import { BucketError } from "../../storage/bucket/bucket.js";
-import type { ByteRange } from "../../storage/bucket/bucket.js";
+import { assert } from "../../common/assert.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Timer } from "../../common/clock.ts";
+import { decodeEntries } from "../../replica/entry-frame.ts";
+import { isForked } from "../../storage/bucket/bucket-state.ts";
+import { BucketError } from "../../storage/bucket/bucket.ts";
+import type { ByteRange } from "../../storage/bucket/bucket.ts";
 import {
   checksumBytes,
   contentsOf,
@@ -20,14 +20,14 @@ import {
   journalName,
   journalRangeOf,
   withChecksumInSteps,
-} from "../../storage/bucket/objects.js";
-import type { JournalRange } from "../../storage/bucket/objects.js";
-import { DamageError } from "../../storage/damage.js";
-import { readHeader } from "../../storage/frame.js";
-import type { NamedObject } from "./bucket-client.js";
-import { change, keepMsOf, pause, stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
-import { readRange } from "./verify-object.js";
+} from "../../storage/bucket/objects.ts";
+import type { JournalRange } from "../../storage/bucket/objects.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { readHeader } from "../../storage/frame.ts";
+import type { NamedObject } from "./bucket-client.ts";
+import { change, keepMsOf, pause, stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
+import { readRange } from "./verify-object.ts";
 
 export interface JournalParts extends TermParts {
   readonly intervalMs: number;

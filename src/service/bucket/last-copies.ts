@@ -2,12 +2,12 @@
  * Decides whether the backup may have the last copy of live records (ADR-0077). A restore can
  * rebuild a segment without its object, from a base that predates the upload and the later journal.
  */
-import type { Replica } from "../../replica/replica.js";
-import { segmentOfObject } from "../../storage/bucket/objects.js";
-import { markOf } from "../../storage/bucket/writers.js";
-import type { BucketNotes } from "../../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import type { Replica } from "../../replica/replica.ts";
+import { segmentOfObject } from "../../storage/bucket/objects.ts";
+import { markOf } from "../../storage/bucket/writers.ts";
+import type { BucketNotes } from "../../storage/checkpoint/checkpoint.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
 
 type Tables = Pick<Replica, "state" | "logs">;
 

@@ -7,10 +7,10 @@
  * Tested in `test/unit/service/bucket/copies.test.ts`: "a cluster knows its own markers, and keeps
  * the newest".
  */
-import { entryOfMarker, markerName, withChecksum } from "../../storage/bucket/objects.js";
-import type { Marker } from "../../storage/bucket/objects.js";
-import { stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
+import { entryOfMarker, markerName, withChecksum } from "../../storage/bucket/objects.ts";
+import type { Marker } from "../../storage/bucket/objects.ts";
+import { stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
 
 export class Markers {
   readonly #parts: TermParts;

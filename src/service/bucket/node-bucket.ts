@@ -6,35 +6,35 @@
  * Tested in `test/e2e/bucket/faults.test.ts`: "with a dead endpoint, appends and elections go on,
  * and the new leader catches up".
  */
-import { unlessAborted } from "../../common/abort.js";
-import type { BucketProgress, BucketReport, BucketTask } from "../../common/api/bucket/calls.js";
-import { present } from "../../common/assert.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Random } from "../../common/random.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Step } from "../../replica/background.js";
-import type { Replica } from "../../replica/replica.js";
-import { isForked } from "../../storage/bucket/bucket-state.js";
-import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
-import type { Bucket, ByteRange } from "../../storage/bucket/bucket.js";
-import { ObjectReads } from "../../storage/bucket/object-reads.js";
-import { segmentOfObject } from "../../storage/bucket/objects.js";
-import { markOf } from "../../storage/bucket/writers.js";
-import type { CompressBlocks } from "../../storage/commit-log/compressed-file.js";
-import { bytesIn } from "../../storage/commit-log/segment.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import type { PeerCalls } from "../peer-calls.js";
-import { BucketClient } from "./bucket-client.js";
-import { bucketTask } from "./bucket-task.js";
-import { EvictedFiles } from "./evicted-files.js";
-import type { BucketFacts } from "./facts.js";
-import { FailedReads } from "./failed-reads.js";
-import { BucketLeaderWork, refusal } from "./leader-work.js";
-import type { BucketLimits } from "./limits.js";
-import { pendingSegments } from "./offloading.js";
-import type { Offloading } from "./offloading.js";
+import { unlessAborted } from "../../common/abort.ts";
+import type { BucketProgress, BucketReport, BucketTask } from "../../common/api/bucket/calls.ts";
+import { present } from "../../common/assert.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Random } from "../../common/random.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Step } from "../../replica/background.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { isForked } from "../../storage/bucket/bucket-state.ts";
+import { BucketError, isNotFound } from "../../storage/bucket/bucket.ts";
+import type { Bucket, ByteRange } from "../../storage/bucket/bucket.ts";
+import { ObjectReads } from "../../storage/bucket/object-reads.ts";
+import { segmentOfObject } from "../../storage/bucket/objects.ts";
+import { markOf } from "../../storage/bucket/writers.ts";
+import type { CompressBlocks } from "../../storage/commit-log/compressed-file.ts";
+import { bytesIn } from "../../storage/commit-log/segment.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
+import type { PeerCalls } from "../peer-calls.ts";
+import { BucketClient } from "./bucket-client.ts";
+import { bucketTask } from "./bucket-task.ts";
+import { EvictedFiles } from "./evicted-files.ts";
+import type { BucketFacts } from "./facts.ts";
+import { FailedReads } from "./failed-reads.ts";
+import { BucketLeaderWork, refusal } from "./leader-work.ts";
+import type { BucketLimits } from "./limits.ts";
+import { pendingSegments } from "./offloading.ts";
+import type { Offloading } from "./offloading.ts";
 
 export interface NodeBucketParts {
   readonly bucket: Bucket | undefined;

@@ -7,18 +7,18 @@
  *
  * Each object is checked against the current state, because it may have been deleted on purpose.
  */
-import { basePartOf, journalRangeOf, segmentOfObject } from "../../storage/bucket/objects.js";
-import { objectBytesOf } from "../../storage/bucket/segment-object.js";
-import { markOf } from "../../storage/bucket/writers.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { segmentNaming } from "./last-copies.js";
-import type { Offloading } from "./offloading.js";
-import { floorOf } from "./scan.js";
-import type { BucketScan } from "./scan.js";
-import { stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
-import { verify } from "./verify-object.js";
-import type { Verdict } from "./verify-object.js";
+import { basePartOf, journalRangeOf, segmentOfObject } from "../../storage/bucket/objects.ts";
+import { objectBytesOf } from "../../storage/bucket/segment-object.ts";
+import { markOf } from "../../storage/bucket/writers.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { segmentNaming } from "./last-copies.ts";
+import type { Offloading } from "./offloading.ts";
+import { floorOf } from "./scan.ts";
+import type { BucketScan } from "./scan.ts";
+import { stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
+import { verify } from "./verify-object.ts";
+import type { Verdict } from "./verify-object.ts";
 
 export interface ObjectRepairParts extends TermParts {
   readonly offloading: Pick<Offloading, "lose">;

@@ -8,23 +8,23 @@
  */
 import { crc32 } from "node:zlib";
 
-import { present } from "../../common/assert.js";
-import type { RateLimit } from "../../replica/rate-limit.js";
-import { BucketError } from "../../storage/bucket/bucket.js";
-import { segmentObjectName, segmentOfObject } from "../../storage/bucket/objects.js";
-import { buildSegmentObject, objectBytesOf } from "../../storage/bucket/segment-object.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { CompressBlocks } from "../../storage/commit-log/compressed-file.js";
-import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
-import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { keyWidthOf } from "../../storage/keys/key-width.js";
-import { Deadlines } from "../cleaning/deadlines.js";
-import { RoundRobin } from "./round-robin.js";
-import { change, pause } from "./term.js";
-import type { TermParts } from "./term.js";
-import { verify } from "./verify-object.js";
-import type { Verdict } from "./verify-object.js";
+import { present } from "../../common/assert.ts";
+import type { RateLimit } from "../../replica/rate-limit.ts";
+import { BucketError } from "../../storage/bucket/bucket.ts";
+import { segmentObjectName, segmentOfObject } from "../../storage/bucket/objects.ts";
+import { buildSegmentObject, objectBytesOf } from "../../storage/bucket/segment-object.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { CompressBlocks } from "../../storage/commit-log/compressed-file.ts";
+import type { StoredSegment } from "../../storage/commit-log/segment-ref.ts";
+import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.ts";
+import { keyWidthOf } from "../../storage/keys/key-width.ts";
+import { Deadlines } from "../cleaning/deadlines.ts";
+import { RoundRobin } from "./round-robin.ts";
+import { change, pause } from "./term.ts";
+import type { TermParts } from "./term.ts";
+import { verify } from "./verify-object.ts";
+import type { Verdict } from "./verify-object.ts";
 
 export interface OffloadingParts extends TermParts {
   readonly rateLimit: RateLimit;

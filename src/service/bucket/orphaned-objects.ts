@@ -11,13 +11,13 @@
  * original was uploading, until an erasure" and "the next leader deletes the tries that the last
  * one has replaced".
  */
-import { checksumBytes, segmentOfObject } from "../../storage/bucket/objects.js";
-import type { Inventory } from "../../storage/bucket/restore-plan.js";
-import { markOf } from "../../storage/bucket/writers.js";
-import { segmentPath } from "../../storage/commit-log/segment.js";
-import type { NamedObject } from "./bucket-client.js";
-import type { TermParts } from "./term.js";
-import { readRange } from "./verify-object.js";
+import { checksumBytes, segmentOfObject } from "../../storage/bucket/objects.ts";
+import type { Inventory } from "../../storage/bucket/restore-plan.ts";
+import { markOf } from "../../storage/bucket/writers.ts";
+import { segmentPath } from "../../storage/commit-log/segment.ts";
+import type { NamedObject } from "./bucket-client.ts";
+import type { TermParts } from "./term.ts";
+import { readRange } from "./verify-object.ts";
 
 /** An object from an earlier term that this cluster's state has never referred to. */
 export interface Orphan extends NamedObject {

@@ -7,20 +7,20 @@ import {
   entryOfMarker,
   journalRangeOf,
   segmentOfObject,
-} from "../../storage/bucket/objects.js";
-import { Inventory, planRestore } from "../../storage/bucket/restore-plan.js";
-import type { RestorePlan } from "../../storage/bucket/restore-plan.js";
-import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import type { Journal } from "./journal.js";
-import { isOwnMarker } from "./markers.js";
-import type { Offloading } from "./offloading.js";
-import { withDuplicates } from "./orphaned-objects.js";
-import type { Orphan } from "./orphaned-objects.js";
-import { change, stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
-import { inForeignBases } from "./unrecorded-bases.js";
+} from "../../storage/bucket/objects.ts";
+import { Inventory, planRestore } from "../../storage/bucket/restore-plan.ts";
+import type { RestorePlan } from "../../storage/bucket/restore-plan.ts";
+import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import type { Journal } from "./journal.ts";
+import { isOwnMarker } from "./markers.ts";
+import type { Offloading } from "./offloading.ts";
+import { withDuplicates } from "./orphaned-objects.ts";
+import type { Orphan } from "./orphaned-objects.ts";
+import { change, stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
+import { inForeignBases } from "./unrecorded-bases.ts";
 
 export interface BucketScanParts extends TermParts {
   readonly offloading: Pick<Offloading, "underWay" | "unusedAfter">;

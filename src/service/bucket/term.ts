@@ -2,16 +2,16 @@
  * The dependencies and functions that a leader's bucket tasks share for one term. All tasks propose
  * through `change`, so that a decision from one term is never proposed in another.
  */
-import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Replica } from "../../replica/replica.js";
-import type { BucketChange } from "../../state-machine/bucket/table.js";
-import type { BucketState } from "../../storage/checkpoint/checkpoint.js";
-import type { BucketClient } from "./bucket-client.js";
-import type { BucketLimits } from "./limits.js";
-import type { Notes } from "./notes.js";
+import { present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Random } from "../../common/random.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { BucketChange } from "../../state-machine/bucket/table.ts";
+import type { BucketState } from "../../storage/checkpoint/checkpoint.ts";
+import type { BucketClient } from "./bucket-client.ts";
+import type { BucketLimits } from "./limits.ts";
+import type { Notes } from "./notes.ts";
 
 export interface TermParts {
   readonly replica: Replica;

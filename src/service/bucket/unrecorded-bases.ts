@@ -2,18 +2,18 @@
  * Finds out who wrote a base that no entry records: a deposed leader, or a copy of the cluster. The
  * object names don't show this, so the leader reads the base's checkpoint, once per term.
  */
-import type { Steps } from "../../common/work-budget.js";
-import { BackupReader } from "../../storage/backup-file.js";
-import { baseName, basePartOf, checksumBytes } from "../../storage/bucket/objects.js";
-import type { BaseId } from "../../storage/bucket/objects.js";
-import { partNamesOf } from "../../storage/bucket/restore-plan.js";
-import type { Inventory } from "../../storage/bucket/restore-plan.js";
-import { markOfBase, originOfMark } from "../../storage/bucket/writers.js";
-import type { Origin, WriterMark } from "../../storage/bucket/writers.js";
-import { CheckpointReader } from "../../storage/checkpoint/checkpoint-text.js";
-import { DamageError, NewerFormatError } from "../../storage/damage.js";
-import type { TermParts } from "./term.js";
-import { readRange } from "./verify-object.js";
+import type { Steps } from "../../common/work-budget.ts";
+import { BackupReader } from "../../storage/backup-file.ts";
+import { baseName, basePartOf, checksumBytes } from "../../storage/bucket/objects.ts";
+import type { BaseId } from "../../storage/bucket/objects.ts";
+import { partNamesOf } from "../../storage/bucket/restore-plan.ts";
+import type { Inventory } from "../../storage/bucket/restore-plan.ts";
+import { markOfBase, originOfMark } from "../../storage/bucket/writers.ts";
+import type { Origin, WriterMark } from "../../storage/bucket/writers.ts";
+import { CheckpointReader } from "../../storage/checkpoint/checkpoint-text.ts";
+import { DamageError, NewerFormatError } from "../../storage/damage.ts";
+import type { TermParts } from "./term.ts";
+import { readRange } from "./verify-object.ts";
 
 /** Returns those of `names` that belong to a foreign base. @throws BucketError */
 export async function inForeignBases(

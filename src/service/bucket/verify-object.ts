@@ -4,14 +4,14 @@
  * A store with checksums of its own doesn't send wrong bytes: it fails each read of a damaged
  * object. That differs from an outage only in that other objects can be read meanwhile.
  */
-import { sleep } from "../../common/clock.js";
-import { BucketError, BusyStore, isNotFound } from "../../storage/bucket/bucket.js";
-import type { ByteRange } from "../../storage/bucket/bucket.js";
-import { baseName, checksumBytes, ObjectChecksum } from "../../storage/bucket/objects.js";
-import { objectBytesOf } from "../../storage/bucket/segment-object.js";
-import type { NamedObject } from "./bucket-client.js";
-import { pause, stateOf } from "./term.js";
-import type { TermParts } from "./term.js";
+import { sleep } from "../../common/clock.ts";
+import { BucketError, BusyStore, isNotFound } from "../../storage/bucket/bucket.ts";
+import type { ByteRange } from "../../storage/bucket/bucket.ts";
+import { baseName, checksumBytes, ObjectChecksum } from "../../storage/bucket/objects.ts";
+import { objectBytesOf } from "../../storage/bucket/segment-object.ts";
+import type { NamedObject } from "./bucket-client.ts";
+import { pause, stateOf } from "./term.ts";
+import type { TermParts } from "./term.ts";
 
 /** A missing object counts as damaged. */
 export type Verdict = "intact" | "damaged" | "unreadable";

@@ -3,11 +3,11 @@
  * needs a segment's object only if a base refers to it, or an entry evicts it (restore-plan.ts). It
  * rebuilds every other version from the rewrites in the journal.
  */
-import type { Replica } from "../../replica/replica.js";
-import { segmentOfObject } from "../../storage/bucket/objects.js";
-import type { RetiredRow } from "../../storage/checkpoint/rows.js";
-import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import type { Replica } from "../../replica/replica.ts";
+import { segmentOfObject } from "../../storage/bucket/objects.ts";
+import type { RetiredRow } from "../../storage/checkpoint/rows.ts";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
 
 /**
  * True if one rewrite created this version and another replaced it, without a base or an eviction

@@ -13,23 +13,23 @@
  * those without a key, with offsets and times", "a tombstone goes `tombstoneMs` after its pass,
  * even in a quiet log".
  */
-import { present } from "../../common/assert.js";
+import { present } from "../../common/assert.ts";
 import {
   detailAttributes,
   nextRecordPosition,
   recordAttributes,
   valuePosition,
-} from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Replica } from "../../replica/replica.js";
-import type { RemovalSettings } from "../../state-machine/cleaning/table.js";
-import type { CompactionRow } from "../../storage/checkpoint/rows.js";
-import { noneIfTrimmed } from "../../storage/commit-log/trimmed.js";
-import type { Deadlines } from "./deadlines.js";
-import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
-import { OffsetBitmap } from "./offset-bitmap.js";
-import { SettingsChanged } from "./rewriter.js";
-import type { Rewriter, Verdict } from "./rewriter.js";
+} from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { RemovalSettings } from "../../state-machine/cleaning/table.ts";
+import type { CompactionRow } from "../../storage/checkpoint/rows.ts";
+import { noneIfTrimmed } from "../../storage/commit-log/trimmed.ts";
+import type { Deadlines } from "./deadlines.ts";
+import { hasKeyAt, KeyOffsets } from "./key-offsets.ts";
+import { OffsetBitmap } from "./offset-bitmap.ts";
+import { SettingsChanged } from "./rewriter.ts";
+import type { Rewriter, Verdict } from "./rewriter.ts";
 
 export interface PassParts {
   readonly replica: Replica;

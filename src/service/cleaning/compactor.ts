@@ -19,15 +19,15 @@
  *
  * Only the entries last. A new leader starts an unfinished pass again, and finds less to remove.
  */
-import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Task } from "../../replica/background.js";
-import type { Replica } from "../../replica/replica.js";
-import { CompactionPass, configOf, expiredPasses } from "./compaction-pass.js";
-import type { PassParts } from "./compaction-pass.js";
-import { LogScheduler } from "./log-scheduler.js";
-import { SettingsChanged } from "./rewriter.js";
+import { present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Task } from "../../replica/background.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { CompactionPass, configOf, expiredPasses } from "./compaction-pass.ts";
+import type { PassParts } from "./compaction-pass.ts";
+import { LogScheduler } from "./log-scheduler.ts";
+import { SettingsChanged } from "./rewriter.ts";
 
 export interface CompactorParts extends PassParts {
   readonly clock: Clock;

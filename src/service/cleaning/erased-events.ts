@@ -5,13 +5,13 @@
  * that was restored on its own is unknown until a queue names it. And the events of a job without a
  * key are stored under the job's name, which can also be the key of other jobs.
  */
-import { eventIn } from "../../common/api/queues/job-events.js";
-import { resultHeader } from "../../common/api/queues/job-results.js";
-import { decodeFrom, decodeRecord, isHole } from "../../common/record.js";
-import type { Replica } from "../../replica/replica.js";
-import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import { isDamage } from "../../storage/damage.js";
-import { isJob } from "../queues/job-records.js";
+import { eventIn } from "../../common/api/queues/job-events.ts";
+import { resultHeader } from "../../common/api/queues/job-results.ts";
+import { decodeFrom, decodeRecord, isHole } from "../../common/record.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import { isDamage } from "../../storage/damage.ts";
+import { isJob } from "../queues/job-records.ts";
 
 /** Returns a function that tells whether an erasure started together with one in this log. */
 export function sharedWith({ state }: Replica, log: number): (row: ErasureRow) => boolean {

@@ -13,27 +13,27 @@
  * So a key's tombstones go in their order. Otherwise, an erasure would be done while an earlier
  * tombstone still has its key.
  */
-import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { Semaphore } from "../../common/semaphore.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Task } from "../../replica/background.js";
-import { eventLogsIn } from "../../state-machine/queues/events.js";
-import { BucketError } from "../../storage/bucket/bucket.js";
-import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { isDamage } from "../../storage/damage.js";
-import { keepsKeys } from "../keys/guard.js";
-import type { PassParts } from "./compaction-pass.js";
-import { collidingKeysIn, isEventBefore, jobNameAt, sharedWith } from "./erased-events.js";
-import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
-import { LogScheduler } from "./log-scheduler.js";
-import { SettingsChanged } from "./rewriter.js";
-import type { Choice, Verdict } from "./rewriter.js";
+import { present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { eachKey, isHole, nextRecordPosition } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Task } from "../../replica/background.ts";
+import { eventLogsIn } from "../../state-machine/queues/events.ts";
+import { BucketError } from "../../storage/bucket/bucket.ts";
+import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { isDamage } from "../../storage/damage.ts";
+import { keepsKeys } from "../keys/guard.ts";
+import type { PassParts } from "./compaction-pass.ts";
+import { collidingKeysIn, isEventBefore, jobNameAt, sharedWith } from "./erased-events.ts";
+import { hasKeyAt, KeyOffsets } from "./key-offsets.ts";
+import { LogScheduler } from "./log-scheduler.ts";
+import { SettingsChanged } from "./rewriter.ts";
+import type { Choice, Verdict } from "./rewriter.ts";
 
 export interface EraserParts extends Omit<PassParts, "memoryBytes"> {
   readonly clock: Clock;

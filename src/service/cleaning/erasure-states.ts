@@ -3,14 +3,14 @@
  *
  * The replicated state records the current step. Only the leader knows what blocks it.
  */
-import { erasureStates } from "../../common/api/cleaning/removal.js";
-import type { Erasure } from "../../common/api/cleaning/removal.js";
-import type { Replica } from "../../replica/replica.js";
-import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import { lostButInBackup } from "../bucket/last-copies.js";
-import type { Deadlines } from "./deadlines.js";
-import type { Eraser } from "./eraser.js";
-import type { WipeCoordinator } from "./wipe-coordinator.js";
+import { erasureStates } from "../../common/api/cleaning/removal.ts";
+import type { Erasure } from "../../common/api/cleaning/removal.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import { lostButInBackup } from "../bucket/last-copies.ts";
+import type { Deadlines } from "./deadlines.ts";
+import type { Eraser } from "./eraser.ts";
+import type { WipeCoordinator } from "./wipe-coordinator.ts";
 
 /** Keeps a page of a thousand erasures small. */
 const cursorNamesMax = 10;

@@ -2,10 +2,10 @@
  * The findings about compaction and erasure. Each kind is one finding, which names the worst logs
  * first. Only the leader makes them, because it does that work.
  */
-import type { CleaningFacts } from "./cleaning.js";
-import { listed, warning, worstFirst } from "../explain/reader-findings.js";
-import { timeText } from "../explain/types.js";
-import type { Finding } from "../explain/types.js";
+import type { CleaningFacts } from "./cleaning.ts";
+import { listed, warning, worstFirst } from "../explain/reader-findings.ts";
+import { timeText } from "../explain/types.ts";
+import type { Finding } from "../explain/types.ts";
 
 /** At the default rate, even a pass over 25 GB takes less than this. */
 const dueWarnedMs = 15 * 60_000;

@@ -5,7 +5,7 @@
  * It is a hash table on bytes, of a fixed size. A `Map` would need a string for each record, and
  * would stall the node when it grows.
  */
-import { recordAttributes, recordHeaderBytes, textBytesAt } from "../../common/record.js";
+import { recordAttributes, recordHeaderBytes, textBytesAt } from "../../common/record.ts";
 
 /** An entry is the offset as a float, and then the key with its length, as a record has it. */
 const offsetBytes = 8;

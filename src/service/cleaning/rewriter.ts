@@ -7,23 +7,23 @@
  * without the newer ones. Only a full disk makes a pass skip segments (`rewriteOrMakeRoom`).
  * Asserted in `rewriteAt` and `#plan`.
  */
-import { assert, present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { isHole, slicesOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { Semaphore } from "../../common/semaphore.js";
-import { SpareRateLimit } from "../../replica/rate-limit.js";
-import { unknownLog } from "../../replica/refusals.js";
-import type { Replica } from "../../replica/replica.js";
-import type { CleaningChange, RemovalSettings } from "../../state-machine/cleaning/table.js";
-import type { RewriteChange } from "../../state-machine/cleaning/table.js";
-import { CompactedFrames, spanMax } from "../../storage/commit-log/cleaning/compacted-frames.js";
-import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import { segmentId } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { isDamage } from "../../storage/damage.js";
-import type { Offloading } from "../bucket/offloading.js";
+import { assert, present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { isHole, slicesOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import { SpareRateLimit } from "../../replica/rate-limit.ts";
+import { unknownLog } from "../../replica/refusals.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { CleaningChange, RemovalSettings } from "../../state-machine/cleaning/table.ts";
+import type { RewriteChange } from "../../state-machine/cleaning/table.ts";
+import { CompactedFrames, spanMax } from "../../storage/commit-log/cleaning/compacted-frames.ts";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.ts";
+import { segmentId } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { isDamage } from "../../storage/damage.ts";
+import type { Offloading } from "../bucket/offloading.ts";
 
 /** `purge` removes a tombstone that no newer record of its key supersedes. */
 export type Verdict = "keep" | "remove" | "purge";

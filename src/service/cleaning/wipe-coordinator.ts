@@ -5,13 +5,13 @@
  * After a wipe, a lagging member needs a snapshot. So a wipe is delayed for almost an hour, to
  * cover many removals at once, unless a caller is waiting for it.
  */
-import type { WipeState } from "../../common/api/cleaning/removal.js";
-import type { Clock } from "../../common/clock.js";
-import type { Member } from "../../raft/index.js";
-import type { Task } from "../../replica/background.js";
-import type { PeerCalls } from "../peer-calls.js";
-import type { PassParts } from "./compaction-pass.js";
-import { LogScheduler } from "./log-scheduler.js";
+import type { WipeState } from "../../common/api/cleaning/removal.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Member } from "../../raft/index.ts";
+import type { Task } from "../../replica/background.ts";
+import type { PeerCalls } from "../peer-calls.ts";
+import type { PassParts } from "./compaction-pass.ts";
+import { LogScheduler } from "./log-scheduler.ts";
 
 export interface WipeCoordinatorParts extends Omit<PassParts, "memoryBytes"> {
   readonly peers: Pick<PeerCalls, "call">;

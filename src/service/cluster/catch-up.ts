@@ -5,11 +5,11 @@
  * once a leader has said that those entries are committed. Until then, it knows less than it has
  * acknowledged, and a few entries may hold millions of records.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Replica } from "../../replica/replica.js";
-import type { DiskSpaceError } from "../../replica/snapshot/snapshot-receiver.js";
-import { waitForCall } from "../waiting.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { DiskSpaceError } from "../../replica/snapshot/snapshot-receiver.ts";
+import { waitForCall } from "../waiting.ts";
 
 /** A leader has caught up if fewer committed entries than this wait to be applied. */
 const leaderBehindMax = 1000;

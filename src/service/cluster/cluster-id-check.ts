@@ -5,8 +5,8 @@
  * acknowledge writes that aren't meant for it. So nodes, gateways and clients send the id of their
  * cluster, and a node of any other cluster refuses the call before it reaches a handler.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { NodeIdentity } from "../api.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { NodeIdentity } from "../api.ts";
 
 /**
  * Checks the cluster id that a caller has sent.

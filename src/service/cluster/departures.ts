@@ -6,9 +6,9 @@
  * member would hold the only vote. So a member leaves only if another member is in contact and
  * stays.
  */
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
 
 export interface DepartureOptions {
   /** How long other members that are stopping may take to say so, in milliseconds. */

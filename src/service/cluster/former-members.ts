@@ -2,10 +2,10 @@
  * Tracks calls from nodes whose cluster was replaced by a recovery (ADR-0073). It only reports
  * them, and stops no node, because the recovery itself may have been a mistake.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Member } from "../../raft/index.js";
-import { joined } from "../explain/types.js";
-import type { Finding, NamedMember } from "../explain/types.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Member } from "../../raft/index.ts";
+import { joined } from "../explain/types.ts";
+import type { Finding, NamedMember } from "../explain/types.ts";
 
 /** A running node calls far more often than this. */
 const keptMs = 30_000;

@@ -5,9 +5,9 @@
  * must not grow with their number. So callers share the request that is in flight, and while
  * commits stall, its response is cached for a second.
  */
-import type { Clock } from "../../common/clock.js";
-import type { ClusterStatus } from "../api.js";
-import type { PeerCalls } from "../peer-calls.js";
+import type { Clock } from "../../common/clock.ts";
+import type { ClusterStatus } from "../api.ts";
+import type { PeerCalls } from "../peer-calls.ts";
 
 const keptMs = 1000;
 

@@ -8,14 +8,14 @@
  * single check may come too early after an election. Sequences rise by one. Only the latest
  * `eventsMax` events are kept.
  */
-import type { Tags } from "../../common/tags.js";
+import type { Tags } from "../../common/tags.ts";
 import type {
   MemberRole,
   MembershipEvent,
   MembershipEventType,
   MembershipPage,
   MembershipRange,
-} from "../api.js";
+} from "../api.ts";
 
 /** A member at the time of one check. */
 export interface SeenMember {

@@ -8,11 +8,11 @@
  * recovers. Without a leader, the voters poll each other, so each of them knows which other voters
  * are running, but knows nothing about the learners. A check costs a follower one small call.
  */
-import { setRoutineTimer } from "../../common/clock.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import type { Replica } from "../../replica/replica.js";
-import type { ClusterService } from "../api.js";
-import type { MembershipHistory, MembershipView } from "./membership-history.js";
+import { setRoutineTimer } from "../../common/clock.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { ClusterService } from "../api.ts";
+import type { MembershipHistory, MembershipView } from "./membership-history.ts";
 
 export interface MembershipWatchParts {
   readonly look: () => Promise<MembershipView | undefined>;

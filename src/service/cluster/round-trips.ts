@@ -5,10 +5,10 @@
  * drop a message. One message at a time is timed for each member, so the cost doesn't grow with the
  * load.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Message, NodeId } from "../../raft/index.js";
-import { overheard } from "../../replica/transport.js";
-import type { Transport } from "../../replica/transport.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Message, NodeId } from "../../raft/index.ts";
+import { overheard } from "../../replica/transport.ts";
+import type { Transport } from "../../replica/transport.ts";
 
 /** A message that isn't confirmed in this time was probably lost, so another one is timed. */
 const timedMsMax = 10_000;

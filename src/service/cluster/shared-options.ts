@@ -3,14 +3,14 @@
  *
  * Invariant: no limit of retention is lower than that of a voter whose options this node knows.
  */
-import { withTimeout } from "../../common/abort.js";
-import type { Clock } from "../../common/clock.js";
-import type { Tags } from "../../common/tags.js";
-import type { Member } from "../../raft/index.js";
-import type { Replica } from "../../replica/replica.js";
-import type { RetentionLimits } from "../../replica/retention/log-trims.js";
-import type { OptionFacts } from "../explain/option-findings.js";
-import type { PeerCalls } from "../peer-calls.js";
+import { withTimeout } from "../../common/abort.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Tags } from "../../common/tags.ts";
+import type { Member } from "../../raft/index.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { RetentionLimits } from "../../replica/retention/log-trims.ts";
+import type { OptionFacts } from "../explain/option-findings.ts";
+import type { PeerCalls } from "../peer-calls.ts";
 
 /**
  * The bucket's address and `--backup-keep-ms` are left out, because they are checked separately.

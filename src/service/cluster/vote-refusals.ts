@@ -5,10 +5,10 @@
  * This module watches the messages that pass through the transport, and must never change, delay or
  * drop a message. Invariant: only the latest `refusalsMax` refusals are kept.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Message, NodeId, RaftStatus, VoteRequest, VoteResponse } from "../../raft/index.js";
-import { overheard } from "../../replica/transport.js";
-import type { Transport } from "../../replica/transport.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Message, NodeId, RaftStatus, VoteRequest, VoteResponse } from "../../raft/index.ts";
+import { overheard } from "../../replica/transport.ts";
+import type { Transport } from "../../replica/transport.ts";
 
 const refusalsMax = 32;
 /** Maximum number of unanswered requests to keep. Only each candidate's latest request is kept. */

@@ -5,10 +5,10 @@
  * The first try uses this node's last index. Under load, the others have already passed that, so
  * the next try aims further ahead. If writes stop before that index, the round starts again.
  */
-import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import type { Member } from "../../raft/index.js";
+import type { StateAnswer, StateRequest } from "../../common/api/comparison.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Member } from "../../raft/index.ts";
 
 export interface MemberAnswer extends StateAnswer {
   readonly member: Member;

@@ -9,23 +9,23 @@
  * starts again by itself, even if the tables come to agree, because its records may still differ.
  * A node that is known to differ, without a majority on its side, lets nobody copy its state.
  */
-import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Member } from "../../raft/index.js";
-import type { Task } from "../../replica/background.js";
-import type { Replica } from "../../replica/replica.js";
-import type { StateDigest } from "../../state-machine/state-digest.js";
-import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
-import type { CatchUp } from "../cluster/catch-up.js";
-import type { PeerCalls } from "../peer-calls.js";
-import { waitFor, waitForCall } from "../waiting.js";
-import { collectChecksums, membersOf } from "./collect-checksums.js";
-import type { ChecksumRound, MemberAnswer } from "./collect-checksums.js";
-import { saveDifference } from "./difference-files.js";
-import type { DifferenceFile, OwnDirectory } from "./difference-files.js";
+import type { StateAnswer, StateRequest } from "../../common/api/comparison.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Member } from "../../raft/index.ts";
+import type { Task } from "../../replica/background.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { StateDigest } from "../../state-machine/state-digest.ts";
+import { formatVersionMax } from "../../storage/checkpoint/checkpoint.ts";
+import type { CatchUp } from "../cluster/catch-up.ts";
+import type { PeerCalls } from "../peer-calls.ts";
+import { waitFor, waitForCall } from "../waiting.ts";
+import { collectChecksums, membersOf } from "./collect-checksums.ts";
+import type { ChecksumRound, MemberAnswer } from "./collect-checksums.ts";
+import { saveDifference } from "./difference-files.ts";
+import type { DifferenceFile, OwnDirectory } from "./difference-files.ts";
 import {
   differing,
   groupByAgreement,
@@ -33,8 +33,8 @@ import {
   isMajority,
   lostEntriesAdvice,
   outvotedIn,
-} from "./difference.js";
-import type { Difference } from "./difference.js";
+} from "./difference.ts";
+import type { Difference } from "./difference.ts";
 
 export interface ConsistencyCheckParts {
   readonly replica: Replica;

@@ -5,11 +5,11 @@
  * Invariant: members are outvoted only by a majority that agrees in everything, and that still
  * serves. So a comparison never stops a quorum.
  */
-import type { NamedMember } from "../../common/api/cluster-status.js";
-import type { Checksums } from "../../common/api/comparison.js";
-import { hasQuorum } from "../../raft/index.js";
-import type { Configuration } from "../../raft/index.js";
-import type { MemberAnswer } from "./collect-checksums.js";
+import type { NamedMember } from "../../common/api/cluster-status.ts";
+import type { Checksums } from "../../common/api/comparison.ts";
+import { hasQuorum } from "../../raft/index.ts";
+import type { Configuration } from "../../raft/index.ts";
+import type { MemberAnswer } from "./collect-checksums.ts";
 
 export interface Difference {
   /** The entry after which the members were compared. */

@@ -6,8 +6,8 @@
  * Time is counted in the leader's checks. A wrong verdict costs only a few trades, and isn't
  * repeated, because the consumer's batch then counts as the longest.
  */
-import { shortShares } from "../../state-machine/cursors/shares.js";
-import type { CursorRow, ShareRow } from "../../storage/checkpoint/rows.js";
+import { shortShares } from "../../state-machine/cursors/shares.ts";
+import type { CursorRow, ShareRow } from "../../storage/checkpoint/rows.ts";
 
 /** How much of a consumer's longest batch is remembered after each later one. */
 const fading = 0.9;

@@ -6,13 +6,13 @@
  * Nor does the time count in which the leader itself was stalled, and couldn't hear a renewal.
  * A claim only lapses, so its holder can resume it until another consumer claims the cursor.
  */
-import { claimLeaseMs } from "../../common/api/log-description.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Replica } from "../../replica/replica.js";
-import type { CursorChange } from "../../state-machine/cursors/table.js";
-import type { CursorRow } from "../../storage/checkpoint/rows.js";
-import { LateShares } from "./late-shares.js";
+import { claimLeaseMs } from "../../common/api/log-description.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { CursorChange } from "../../state-machine/cursors/table.ts";
+import type { CursorRow } from "../../storage/checkpoint/rows.ts";
+import { LateShares } from "./late-shares.ts";
 
 /** How often a leader checks for expired leases. */
 const checkIntervalMs = 1000;

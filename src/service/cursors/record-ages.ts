@@ -4,9 +4,9 @@
  * Invariants: nothing is downloaded from the bucket. At most one record is read at a time, and no
  * caller waits for longer than `waitMsMax`, so a slow disk never holds up listings or metrics.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Replica } from "../../replica/replica.js";
-import { waitFor } from "../waiting.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { waitFor } from "../waiting.ts";
 
 const waitMsMax = 300;
 /** Twice the default limit of cursors. */

@@ -2,10 +2,10 @@
  * Lets the leader hold a request until a cursor has changed. Exclusive consumers wait for their
  * claim in this way, and shared ones for the news that their share is outdated.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Replica } from "../../replica/replica.js";
-import { noLeaderError } from "../leader.js";
-import { waitForCall } from "../waiting.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { noLeaderError } from "../leader.ts";
+import { waitForCall } from "../waiting.ts";
 
 const waitMsMax = 300_000;
 

@@ -5,22 +5,22 @@
  * Invariant: if a read fails and the copy's holder hasn't said that the bytes are gone, the copy is
  * in `unreached`.
  */
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Member } from "../../raft/index.js";
-import type { RateLimit } from "../../replica/rate-limit.js";
-import { answerSegment } from "../../replica/repair/segment-exchange.js";
-import type { SegmentSource } from "../../replica/repair/segment-exchange.js";
-import type { Replica } from "../../replica/replica.js";
-import { isNotFound } from "../../storage/bucket/bucket.js";
-import type { ByteRange } from "../../storage/bucket/bucket.js";
-import { segmentOfObject } from "../../storage/bucket/objects.js";
-import { CompressedFile, isCompressed } from "../../storage/commit-log/compressed-file.js";
-import { unlessDamage } from "../../storage/commit-log/salvage.js";
-import type { ReadCopy } from "../../storage/commit-log/salvage.js";
-import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Member } from "../../raft/index.ts";
+import type { RateLimit } from "../../replica/rate-limit.ts";
+import { answerSegment } from "../../replica/repair/segment-exchange.ts";
+import type { SegmentSource } from "../../replica/repair/segment-exchange.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { isNotFound } from "../../storage/bucket/bucket.ts";
+import type { ByteRange } from "../../storage/bucket/bucket.ts";
+import { segmentOfObject } from "../../storage/bucket/objects.ts";
+import { CompressedFile, isCompressed } from "../../storage/commit-log/compressed-file.ts";
+import { unlessDamage } from "../../storage/commit-log/salvage.ts";
+import type { ReadCopy } from "../../storage/commit-log/salvage.ts";
+import { segmentId, segmentPath } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
 
 export interface CopiesParts {
   readonly replica: Replica;

@@ -5,12 +5,12 @@
  * It never gives up a record. It uploads only to a store that shows that it had the object, because
  * a leader with a wrong endpoint would otherwise replace good objects (salvage.ts).
  */
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { storedSegments } from "../bucket/scan.js";
-import { Copies } from "./copies.js";
-import { replaceSegment } from "./replace-segment.js";
-import { salvageSegment } from "./salvage.js";
-import type { SearchParts } from "./search.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { storedSegments } from "../bucket/scan.ts";
+import { Copies } from "./copies.ts";
+import { replaceSegment } from "./replace-segment.ts";
+import { salvageSegment } from "./salvage.ts";
+import type { SearchParts } from "./search.ts";
 
 /** Runs until the signal aborts. */
 export function repairFromKeptFiles(parts: SearchParts): void {

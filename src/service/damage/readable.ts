@@ -4,13 +4,13 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { LostRange } from "../../common/api/damage.js";
-import type { Steps } from "../../common/work-budget.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { Piece } from "../../storage/commit-log/pieces/piece-table.js";
-import type { FrameRange } from "../../storage/commit-log/salvage.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { pieceBytes } from "../../storage/record-cuts.js";
+import type { LostRange } from "../../common/api/damage.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { Piece } from "../../storage/commit-log/pieces/piece-table.ts";
+import type { FrameRange } from "../../storage/commit-log/salvage.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { pieceBytes } from "../../storage/record-cuts.ts";
 
 export class ReadableRecords {
   readonly #ref: SegmentRef;

@@ -4,17 +4,17 @@
  * Invariant: the leader's file, or a new object, has all surviving frames before a rewrite is
  * proposed. So a member whose own file has further damage can fetch the new segment.
  */
-import { ProglogError } from "../../common/errors.js";
-import { isHole, slicesOf } from "../../common/record.js";
-import type { Replica } from "../../replica/replica.js";
-import type { RewriteChange } from "../../state-machine/cleaning/table.js";
-import { CompactedFrames } from "../../storage/commit-log/cleaning/compacted-frames.js";
-import { batchesAround, intactFrames } from "../../storage/commit-log/salvage.js";
-import { isEvicted, segmentId } from "../../storage/commit-log/segment.js";
-import { SparseIndex } from "../../storage/commit-log/sparse-index.js";
-import { writeAll } from "../../storage/disk/disk.js";
-import type { Offloading } from "../bucket/offloading.js";
-import type { SalvagedSegment } from "./salvage.js";
+import { ProglogError } from "../../common/errors.ts";
+import { isHole, slicesOf } from "../../common/record.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { RewriteChange } from "../../state-machine/cleaning/table.ts";
+import { CompactedFrames } from "../../storage/commit-log/cleaning/compacted-frames.ts";
+import { batchesAround, intactFrames } from "../../storage/commit-log/salvage.ts";
+import { isEvicted, segmentId } from "../../storage/commit-log/segment.ts";
+import { SparseIndex } from "../../storage/commit-log/sparse-index.ts";
+import { writeAll } from "../../storage/disk/disk.ts";
+import type { Offloading } from "../bucket/offloading.ts";
+import type { SalvagedSegment } from "./salvage.ts";
 
 export interface ReplaceSegmentParts {
   readonly replica: Replica;

@@ -7,18 +7,18 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { LostRange } from "../../common/api/damage.js";
-import type { Steps } from "../../common/work-budget.js";
-import { checksumBytes, withChecksumInSteps } from "../../storage/bucket/objects.js";
-import { objectBytesOf } from "../../storage/bucket/segment-object.js";
-import { intactFrames, readInto, wholeOf } from "../../storage/commit-log/salvage.js";
-import type { FrameRange, ReadCopy } from "../../storage/commit-log/salvage.js";
-import { isEvicted, segmentName } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { mayBeInBackup } from "../bucket/last-copies.js";
-import { Copies } from "./copies.js";
-import type { CopiesParts } from "./copies.js";
-import { ReadableRecords } from "./readable.js";
+import type { LostRange } from "../../common/api/damage.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import { checksumBytes, withChecksumInSteps } from "../../storage/bucket/objects.ts";
+import { objectBytesOf } from "../../storage/bucket/segment-object.ts";
+import { intactFrames, readInto, wholeOf } from "../../storage/commit-log/salvage.ts";
+import type { FrameRange, ReadCopy } from "../../storage/commit-log/salvage.ts";
+import { isEvicted, segmentName } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { mayBeInBackup } from "../bucket/last-copies.ts";
+import { Copies } from "./copies.ts";
+import type { CopiesParts } from "./copies.ts";
+import { ReadableRecords } from "./readable.ts";
 
 export interface SalvagedSegment {
   readonly ref: SegmentRef;

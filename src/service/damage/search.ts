@@ -8,18 +8,18 @@
  *    It also holds if members still serve records in the gaps (readable.ts).
  * 4. Otherwise propose a rewrite that makes holes of the gaps (replace-segment.ts).
  */
-import type { DamageReport, LostRange } from "../../common/api/damage.js";
-import type { Logger } from "../../observability/logger.js";
-import { unknownLog } from "../../replica/refusals.js";
-import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
-import { segmentName } from "../../storage/commit-log/segment.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
-import { keepsKeys } from "../keys/guard.js";
-import type { CopiesParts } from "./copies.js";
-import { replaceSegment } from "./replace-segment.js";
-import type { ReplaceSegmentParts } from "./replace-segment.js";
-import { countIn, salvageSegment } from "./salvage.js";
-import type { SalvagedSegment } from "./salvage.js";
+import type { DamageReport, LostRange } from "../../common/api/damage.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { unknownLog } from "../../replica/refusals.ts";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.ts";
+import { segmentName } from "../../storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../storage/commit-log/segment.ts";
+import { keepsKeys } from "../keys/guard.ts";
+import type { CopiesParts } from "./copies.ts";
+import { replaceSegment } from "./replace-segment.ts";
+import type { ReplaceSegmentParts } from "./replace-segment.ts";
+import { countIn, salvageSegment } from "./salvage.ts";
+import type { SalvagedSegment } from "./salvage.ts";
 
 export interface SearchParts extends CopiesParts, ReplaceSegmentParts {
   readonly logger: Pick<Logger, "warn">;

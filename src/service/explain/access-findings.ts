@@ -2,7 +2,7 @@
  * Findings about the access file of a node or a gateway, and about the issuers in it. Every reader
  * sees them, so they must never contain a token or a secret.
  */
-import type { Finding, NamedMember } from "./types.js";
+import type { Finding, NamedMember } from "./types.ts";
 
 export interface AccessFacts {
   /** The digest of the active rules. Members compare it, and no finding may show it. */

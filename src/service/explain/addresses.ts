@@ -5,8 +5,8 @@
  * This module only looks at the addresses themselves and at the results of DNS look-ups. It doesn't
  * connect to anyone.
  */
-import type { Member } from "../../raft/index.js";
-import type { Finding } from "./types.js";
+import type { Member } from "../../raft/index.ts";
+import type { Finding } from "./types.ts";
 
 /** A member's address: the one in the configuration, and the one that nodes dial. */
 export interface MemberAddress {

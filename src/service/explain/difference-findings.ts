@@ -3,11 +3,11 @@
  * the ends of their logs (service/consistency-check), or in sealed segments
  * (replica/repair/scrub.ts).
  */
-import type { SegmentMismatch } from "../../replica/repair/scrub.js";
-import { lostEntriesAdvice, outvotedIn } from "../consistency-check/difference.js";
-import type { Difference } from "../consistency-check/difference.js";
-import { joined } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import type { SegmentMismatch } from "../../replica/repair/scrub.ts";
+import { lostEntriesAdvice, outvotedIn } from "../consistency-check/difference.ts";
+import type { Difference } from "../consistency-check/difference.ts";
+import { joined } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 export interface DifferenceFacts {
   readonly state: Difference | undefined;

@@ -2,8 +2,8 @@
  * The findings about full disks: this node's own, and those that keep a leader from appending.
  * They advise a handover only if it can help.
  */
-import { joined } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import { joined } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 export interface DiskSpaceFacts {
   readonly isDiskLow: boolean;

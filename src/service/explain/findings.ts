@@ -5,41 +5,41 @@
  * This module must never guess. If only another node can know something, gather.ts asks that
  * node. Each finding says what is going on, which member it's about, and what to do.
  */
-import { lossAdvice } from "../../common/api/damage.js";
-import { memberLabel } from "../../common/api/member-label.js";
-import { quorumCount } from "../../raft/index.js";
-import type { RaftStatus } from "../../raft/index.js";
-import type { FailingTask } from "../../replica/background.js";
-import type { ScrubProgress } from "../../replica/repair/scrub.js";
-import type { LeaderHealth } from "../../replica/watch/leader-health.js";
-import type { ClusterStatus, MemberStatus } from "../api.js";
-import type { CleaningFacts } from "../cleaning/cleaning.js";
-import { explainAccess } from "./access-findings.js";
-import type { AccessFacts } from "./access-findings.js";
-import { explainAddresses } from "./addresses.js";
-import type { MemberAddress } from "./addresses.js";
-import { bucketStatusOf, explainBucket } from "../bucket/findings.js";
-import type { BucketView } from "../bucket/findings.js";
-import { explainCleaning } from "../cleaning/findings.js";
-import { explainDifferences } from "./difference-findings.js";
-import type { DifferenceFacts } from "./difference-findings.js";
-import { explainDiskSpace } from "./disk-space-findings.js";
-import type { DiskSpaceFacts } from "./disk-space-findings.js";
-import { explainFitness } from "./fitness-findings.js";
-import { explainLimits } from "./limit-findings.js";
-import type { Limit } from "./limit-findings.js";
-import { explainOptions } from "./option-findings.js";
-import type { OptionFacts } from "./option-findings.js";
-import { explainPlacement } from "./placement-findings.js";
-import type { PlacementFacts } from "./placement-findings.js";
-import { explainLoad, explainStreams } from "./load-findings.js";
-import type { LoadFacts } from "./load-findings.js";
-import type { ReaderFacts } from "./reader-facts.js";
-import { explainReaders, listed } from "./reader-findings.js";
-import { explainScrub } from "./scrub-findings.js";
-import { explainTasks } from "./task-findings.js";
-import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
-import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
+import { lossAdvice } from "../../common/api/damage.ts";
+import { memberLabel } from "../../common/api/member-label.ts";
+import { quorumCount } from "../../raft/index.ts";
+import type { RaftStatus } from "../../raft/index.ts";
+import type { FailingTask } from "../../replica/background.ts";
+import type { ScrubProgress } from "../../replica/repair/scrub.ts";
+import type { LeaderHealth } from "../../replica/watch/leader-health.ts";
+import type { ClusterStatus, MemberStatus } from "../api.ts";
+import type { CleaningFacts } from "../cleaning/cleaning.ts";
+import { explainAccess } from "./access-findings.ts";
+import type { AccessFacts } from "./access-findings.ts";
+import { explainAddresses } from "./addresses.ts";
+import type { MemberAddress } from "./addresses.ts";
+import { bucketStatusOf, explainBucket } from "../bucket/findings.ts";
+import type { BucketView } from "../bucket/findings.ts";
+import { explainCleaning } from "../cleaning/findings.ts";
+import { explainDifferences } from "./difference-findings.ts";
+import type { DifferenceFacts } from "./difference-findings.ts";
+import { explainDiskSpace } from "./disk-space-findings.ts";
+import type { DiskSpaceFacts } from "./disk-space-findings.ts";
+import { explainFitness } from "./fitness-findings.ts";
+import { explainLimits } from "./limit-findings.ts";
+import type { Limit } from "./limit-findings.ts";
+import { explainOptions } from "./option-findings.ts";
+import type { OptionFacts } from "./option-findings.ts";
+import { explainPlacement } from "./placement-findings.ts";
+import type { PlacementFacts } from "./placement-findings.ts";
+import { explainLoad, explainStreams } from "./load-findings.ts";
+import type { LoadFacts } from "./load-findings.ts";
+import type { ReaderFacts } from "./reader-facts.ts";
+import { explainReaders, listed } from "./reader-findings.ts";
+import { explainScrub } from "./scrub-findings.ts";
+import { explainTasks } from "./task-findings.ts";
+import { bySeverity, counted, countedEntries, joined, timeText } from "./types.ts";
+import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.ts";
 
 /** Why a learner isn't a voter; `soon` if nothing prevents it. */
 export type PromotionBlock =

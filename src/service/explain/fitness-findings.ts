@@ -2,8 +2,8 @@
  * The finding about a member that isn't fit to lead (raft/fitness.ts). The leader makes it from its
  * followers' answers, so it also appears if the member is too slow to be asked.
  */
-import type { MemberStatus } from "../api.js";
-import type { Finding } from "./types.js";
+import type { MemberStatus } from "../api.ts";
+import type { Finding } from "./types.ts";
 
 const checkDisk = "Check its disk, and what else uses it.";
 const reasons: Readonly<Record<string, readonly [why: string, action: string]>> = {

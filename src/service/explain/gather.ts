@@ -9,27 +9,27 @@
  * that ask in the meantime share the result. At most `askedMax` members are asked, each once, with
  * the usual deadline of a call.
  */
-import { topicOf } from "../../common/api/log-description.js";
-import { sleep } from "../../common/clock.js";
-import type { Clock } from "../../common/clock.js";
-import type { Replica } from "../../replica/replica.js";
-import type { ClusterStatus } from "../api.js";
-import type { BucketFacts } from "../bucket/facts.js";
-import type { CleaningFacts } from "../cleaning/cleaning.js";
-import type { CatchUp } from "../cluster/catch-up.js";
-import type { FormerMembers } from "../cluster/former-members.js";
-import type { VoteRefusals } from "../cluster/vote-refusals.js";
-import type { PeerCalls } from "../peer-calls.js";
-import type { MemberAddress } from "./addresses.js";
-import type { BucketView } from "../bucket/findings.js";
-import type { DifferenceFacts } from "./difference-findings.js";
-import type { AccessFacts } from "./access-findings.js";
-import { explainLocally, summaryOf } from "./findings.js";
-import type { ExpiringCertificate, ExplainFacts, PromotionBlock } from "./findings.js";
-import type { PlacementFacts } from "./placement-findings.js";
-import type { ReaderFacts } from "./reader-facts.js";
-import { bySeverity } from "./types.js";
-import type { AskedMember, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
+import { topicOf } from "../../common/api/log-description.ts";
+import { sleep } from "../../common/clock.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { ClusterStatus } from "../api.ts";
+import type { BucketFacts } from "../bucket/facts.ts";
+import type { CleaningFacts } from "../cleaning/cleaning.ts";
+import type { CatchUp } from "../cluster/catch-up.ts";
+import type { FormerMembers } from "../cluster/former-members.ts";
+import type { VoteRefusals } from "../cluster/vote-refusals.ts";
+import type { PeerCalls } from "../peer-calls.ts";
+import type { MemberAddress } from "./addresses.ts";
+import type { BucketView } from "../bucket/findings.ts";
+import type { DifferenceFacts } from "./difference-findings.ts";
+import type { AccessFacts } from "./access-findings.ts";
+import { explainLocally, summaryOf } from "./findings.ts";
+import type { ExpiringCertificate, ExplainFacts, PromotionBlock } from "./findings.ts";
+import type { PlacementFacts } from "./placement-findings.ts";
+import type { ReaderFacts } from "./reader-facts.ts";
+import { bySeverity } from "./types.ts";
+import type { AskedMember, Explanation, Finding, NamedMember, VoteRefusal } from "./types.ts";
 
 /** An explanation takes at least this long, so that concurrent callers share it. */
 const leastMs = 250;

@@ -2,9 +2,9 @@
  * The finding about a limit of limit-table.ts that is nearly reached. It names the largest users,
  * and says how to free capacity. Only the leader reports it.
  */
-import type { LimitReading } from "../../observability/metrics.js";
-import { joined } from "./types.js";
-import type { Finding } from "./types.js";
+import type { LimitReading } from "../../observability/metrics.ts";
+import { joined } from "./types.ts";
+import type { Finding } from "./types.ts";
 
 /** The alert `ProglogLimitNear` uses the same threshold. */
 export const nearShare = 0.8;

@@ -5,28 +5,28 @@
  *
  * Invariant: only `users` may walk jobs, schedules or erasures, because each scrape reads the rest.
  */
-import { topicOf } from "../../common/api/log-description.js";
-import { seriesPerQueue } from "../../observability/bounded-gauges.js";
-import type { Replica } from "../../replica/replica.js";
-import { pageJobs } from "../../state-machine/queues/job-pages.js";
-import { queueCountMax, workerCountMax } from "../../state-machine/queues/table.js";
-import type { Queue } from "../../state-machine/queues/table.js";
+import { topicOf } from "../../common/api/log-description.ts";
+import { seriesPerQueue } from "../../observability/bounded-gauges.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { pageJobs } from "../../state-machine/queues/job-pages.ts";
+import { queueCountMax, workerCountMax } from "../../state-machine/queues/table.ts";
+import type { Queue } from "../../state-machine/queues/table.ts";
 import {
   bytesOf,
   scheduleBytesMax,
   scheduleCountMax,
-} from "../../state-machine/queues/schedule-table.js";
-import { unfinishedMax } from "../cleaning/cleaning.js";
-import { cursorCountMax } from "../cursors/cursors.js";
-import type { GroupUsage } from "../kafka/group-members.js";
-import { defaultPagesMax } from "../queues/parking.js";
-import type { QueueLimits } from "../queues/parking.js";
-import { bytesMax as progressBytesMax } from "../queues/progress.js";
-import { queueLimits } from "../queues/queues.js";
-import { ranking, sums } from "./limit-findings.js";
-import type { Limit } from "./limit-findings.js";
-import { listed } from "./reader-findings.js";
-import { timeText } from "./types.js";
+} from "../../state-machine/queues/schedule-table.ts";
+import { unfinishedMax } from "../cleaning/cleaning.ts";
+import { cursorCountMax } from "../cursors/cursors.ts";
+import type { GroupUsage } from "../kafka/group-members.ts";
+import { defaultPagesMax } from "../queues/parking.ts";
+import type { QueueLimits } from "../queues/parking.ts";
+import { bytesMax as progressBytesMax } from "../queues/progress.ts";
+import { queueLimits } from "../queues/queues.ts";
+import { ranking, sums } from "./limit-findings.ts";
+import type { Limit } from "./limit-findings.ts";
+import { listed } from "./reader-findings.ts";
+import { timeText } from "./types.ts";
 
 export interface LimitParts {
   readonly replica: Replica;

@@ -3,10 +3,10 @@
  *
  * Only the leader reports the first two, so that an explanation has each of them once.
  */
-import { loadWindowMs } from "../../observability/loop-load.js";
-import type { KeyMemory } from "../../state-machine/producers.js";
-import { timeText } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import { loadWindowMs } from "../../observability/loop-load.ts";
+import type { KeyMemory } from "../../state-machine/producers.ts";
+import { timeText } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 /** What a node knows about its load. */
 export interface LoadFacts {

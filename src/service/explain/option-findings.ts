@@ -2,9 +2,9 @@
  * Findings about options that should be equal on all members. Every reader sees them, so they
  * must never show the digest of an access file.
  */
-import type { Tags } from "../../common/tags.js";
-import { joined } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import type { Tags } from "../../common/tags.ts";
+import { joined } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 export interface OptionFacts {
   /** Each member's values by their flags, as far as they are known. */

@@ -2,9 +2,9 @@
  * The findings about a slow disk, a failed leader, and a leader that isn't where it should be. They
  * belong together because the first two keep a node from taking the lead for its zone.
  */
-import type { LeaderFailure } from "../../replica/watch/leader-health.js";
-import { timeText } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import type { LeaderFailure } from "../../replica/watch/leader-health.ts";
+import { timeText } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 export interface PlacementFacts {
   /** How long ago this node's disk was last too slow. */

@@ -2,11 +2,11 @@
  * The findings about work queues, schedules, cursors and groups. Each kind is one finding, however
  * many of them it concerns, and names the worst ones first.
  */
-import { cursorConcernOf, queuesByConcern } from "../../common/api/concerns.js";
-import type { QueueProblem } from "../queues/queues.js";
-import type { Reader, ReaderFacts } from "./reader-facts.js";
-import type { Finding, FindingCode } from "./types.js";
-import { counted, joined, timeText } from "./types.js";
+import { cursorConcernOf, queuesByConcern } from "../../common/api/concerns.ts";
+import type { QueueProblem } from "../queues/queues.ts";
+import type { Reader, ReaderFacts } from "./reader-facts.ts";
+import type { Finding, FindingCode } from "./types.ts";
+import { counted, joined, timeText } from "./types.ts";
 
 const namedMax = 5;
 const lateWarnedMs = 60_000;

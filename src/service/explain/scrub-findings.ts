@@ -2,9 +2,9 @@
  * The finding about a scrub that doesn't complete its pass, so that damage could go unnoticed. Each
  * node makes it for itself.
  */
-import type { ScrubProgress } from "../../replica/repair/scrub.js";
-import { timeText } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import type { ScrubProgress } from "../../replica/repair/scrub.ts";
+import { timeText } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 /** @param progress Undefined if the scrub is off. */
 export function explainScrub(progress: ScrubProgress | undefined, member: NamedMember): Finding[] {

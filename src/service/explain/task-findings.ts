@@ -2,10 +2,10 @@
  * The findings about background tasks that keep failing (ADR-0065). Each node makes them for its
  * own tasks, and gather.ts collects them.
  */
-import type { FailingTask } from "../../replica/background.js";
-import { BucketError } from "../../storage/bucket/bucket.js";
-import { timeText } from "./types.js";
-import type { Finding, NamedMember } from "./types.js";
+import type { FailingTask } from "../../replica/background.ts";
+import { BucketError } from "../../storage/bucket/bucket.ts";
+import { timeText } from "./types.ts";
+import type { Finding, NamedMember } from "./types.ts";
 
 /**
  * @param found The node's other findings. A bucket outage is reported once, not for each task.

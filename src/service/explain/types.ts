@@ -7,7 +7,7 @@
 import type {
   Explanation as ClientExplanation,
   Finding as ClientFinding,
-} from "../../common/api/cluster-status.js";
+} from "../../common/api/cluster-status.ts";
 
 /** Each code and its meaning. docs/troubleshooting.md says what to do about each. */
 export const findingTable = {
@@ -99,7 +99,7 @@ export const findingTable = {
 
 export type FindingCode = keyof typeof findingTable;
 
-export type { NamedMember } from "../../common/api/cluster-status.js";
+export type { NamedMember } from "../../common/api/cluster-status.ts";
 
 /** The client's type for a finding, narrowed to the codes of this release. */
 export interface Finding extends ClientFinding {

@@ -4,8 +4,8 @@
  *
  * Invariant: each group has exactly one such name, and no two groups have the same.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { CursorRow } from "../../storage/checkpoint/rows.ts";
 
 const groupBytesMax = 249;
 

@@ -5,27 +5,27 @@
  * Invariant: a caller learns nothing about the topics that it may not read. It sees members only if
  * it may read everything that they work on, because a member's id is enough to act as that member.
  */
-import { partitionName, topicOf } from "../../common/api/log-description.js";
-import type { In } from "../../common/api/operations.js";
-import { checkRange } from "../../common/api/queues/queues.js";
+import { partitionName, topicOf } from "../../common/api/log-description.ts";
+import type { In } from "../../common/api/operations.ts";
+import { checkRange } from "../../common/api/queues/queues.ts";
 import type {
   GroupDescription,
   GroupMember,
   GroupPartition,
   GroupsPage,
   GroupSummary,
-} from "../../common/api/kafka/topics.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Replica } from "../../replica/replica.js";
-import type { CursorRow } from "../../storage/checkpoint/rows.js";
-import { noLeaderError } from "../leader.js";
-import type { Topics } from "./topics.js";
-import { pageByName } from "../paging.js";
-import { assignedIn } from "./assignment.js";
-import type { ActiveGroup } from "./group-members.js";
-import { checkGroupName, cursorNameOf, groupOf } from "./group-names.js";
-import type { GroupOffsets } from "./group-offsets.js";
-import { positionOf } from "../cursors/unread.js";
+} from "../../common/api/kafka/topics.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { CursorRow } from "../../storage/checkpoint/rows.ts";
+import { noLeaderError } from "../leader.ts";
+import type { Topics } from "./topics.ts";
+import { pageByName } from "../paging.ts";
+import { assignedIn } from "./assignment.ts";
+import type { ActiveGroup } from "./group-members.ts";
+import { checkGroupName, cursorNameOf, groupOf } from "./group-names.ts";
+import type { GroupOffsets } from "./group-offsets.ts";
+import { positionOf } from "../cursors/unread.ts";
 
 /** Truncates ids for display. A client chooses its id and instance id, of up to 32 KiB each. */
 const shownCharactersMax = 255;

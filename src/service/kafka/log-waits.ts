@@ -2,10 +2,10 @@
  * Lets a request that spans many logs wait on the leader, for new records or for append capacity.
  * No wait polls, and each ends when the node loses leadership.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Replica } from "../../replica/replica.js";
-import { waitForCall } from "../waiting.js";
-import type { WaitEnd, WaitLimits } from "../waiting.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { waitForCall } from "../waiting.ts";
+import type { WaitEnd, WaitLimits } from "../waiting.ts";
 
 /** An upper bound on what an append adds to the pending bytes, apart from its records. */
 const overheadBytes = 1024;

@@ -5,13 +5,13 @@
  * damaged, or if the log is trimmed or rewritten meanwhile. The caller then falls back to a stream,
  * which handles those cases.
  */
-import type { KeyReadRequest } from "../../common/api/keys/keys.js";
-import { rawKeyAt } from "../../common/api/keys/record-match.js";
-import { isHole, nextRecordPosition, rawKeyOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { KeyIndex } from "../../storage/keys/key-index.js";
-import type { FoundKey } from "../api.js";
-import type { LogHandle } from "../records/log-handle.js";
+import type { KeyReadRequest } from "../../common/api/keys/keys.ts";
+import { rawKeyAt } from "../../common/api/keys/record-match.ts";
+import { isHole, nextRecordPosition, rawKeyOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { KeyIndex } from "../../storage/keys/key-index.ts";
+import type { FoundKey } from "../api.ts";
+import type { LogHandle } from "../records/log-handle.ts";
 
 /** The limit of the fast path, which reads records one by one. A stream batches adjacent reads. */
 const countMax = 8;

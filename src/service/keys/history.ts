@@ -4,17 +4,17 @@
  *
  * Invariant: a page has no record from before an erasure of its key, even if it's still stored.
  */
-import { pageLimit } from "../../common/api/keys/pages.js";
-import type { KeyHistoryRequest, RecordPage } from "../../common/api/keys/pages.js";
-import { erasesKey } from "../../common/api/cleaning/removal.js";
-import { countBefore } from "../../common/binary-search.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogRecord } from "../../common/record.js";
-import { fillPage } from "./pages.js";
-import type { PageSource, ReadView, Step } from "./pages.js";
-import { isOffset } from "../records/log-handle.js";
-import { newestOffsets } from "./newest-of-key.js";
-import { RecordsAt } from "../records/records-at.js";
+import { pageLimit } from "../../common/api/keys/pages.ts";
+import type { KeyHistoryRequest, RecordPage } from "../../common/api/keys/pages.ts";
+import { erasesKey } from "../../common/api/cleaning/removal.ts";
+import { countBefore } from "../../common/binary-search.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogRecord } from "../../common/record.ts";
+import { fillPage } from "./pages.ts";
+import type { PageSource, ReadView, Step } from "./pages.ts";
+import { isOffset } from "../records/log-handle.ts";
+import { newestOffsets } from "./newest-of-key.ts";
+import { RecordsAt } from "../records/records-at.ts";
 
 /** @throws the errors of `fillPage`, of `newestOffsets` and of a read. */
 export async function historyPage(

@@ -9,21 +9,21 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { pageLimit } from "../../common/api/keys/pages.js";
-import type { KeysRequest, RecordPage } from "../../common/api/keys/pages.js";
-import { present } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import { rawKeyOf } from "../../common/record.js";
-import type { LogRecord } from "../../common/record.js";
-import { rangeOf } from "../../storage/keys/key-rows.js";
-import type { KeyRange, KeyRow } from "../../storage/keys/key-rows.js";
-import { wideKeys } from "../../storage/keys/key-width.js";
-import type { KeyWidth } from "../../storage/keys/key-width.js";
-import { waitFor } from "../waiting.js";
-import { fillPage, pageEnd } from "./pages.js";
-import type { PageSource, ReadView, Step } from "./pages.js";
-import { stillIndexing } from "./newest-of-key.js";
-import { RecordsAt } from "../records/records-at.js";
+import { pageLimit } from "../../common/api/keys/pages.ts";
+import type { KeysRequest, RecordPage } from "../../common/api/keys/pages.ts";
+import { present } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { rawKeyOf } from "../../common/record.ts";
+import type { LogRecord } from "../../common/record.ts";
+import { rangeOf } from "../../storage/keys/key-rows.ts";
+import type { KeyRange, KeyRow } from "../../storage/keys/key-rows.ts";
+import { wideKeys } from "../../storage/keys/key-width.ts";
+import type { KeyWidth } from "../../storage/keys/key-width.ts";
+import { waitFor } from "../waiting.ts";
+import { fillPage, pageEnd } from "./pages.ts";
+import type { PageSource, ReadView, Step } from "./pages.ts";
+import { stillIndexing } from "./newest-of-key.ts";
+import { RecordsAt } from "../records/records-at.ts";
 
 /** Maximum number of long keys in a group. */
 export const longKeysMax = 10_000;

@@ -7,11 +7,11 @@
  * Invariant: the reader skips an offset only if it has seen the record, or if the index covers the
  * offset and doesn't list it. So it never silently skips a match that has been trimmed.
  */
-import type { RecordMatch } from "../../common/api/keys/keys.js";
-import { spansIn } from "../../common/api/keys/record-match.js";
-import type { Span } from "../../common/api/keys/record-match.js";
-import { merged } from "../../common/api/merged-batch.js";
-import type { Lane } from "../../common/work-budget.js";
+import type { RecordMatch } from "../../common/api/keys/keys.ts";
+import { spansIn } from "../../common/api/keys/record-match.ts";
+import type { Span } from "../../common/api/keys/record-match.ts";
+import { merged } from "../../common/api/merged-batch.ts";
+import type { Lane } from "../../common/work-budget.ts";
 import {
   cutOut,
   isHole,
@@ -19,10 +19,10 @@ import {
   partOf,
   slicesOf,
   timeDeltaBytes,
-} from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { pieceBytes } from "../../storage/record-cuts.js";
-import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
+} from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { pieceBytes } from "../../storage/record-cuts.ts";
+import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.ts";
 
 export interface MatchReaderParts {
   readonly match: RecordMatch;

@@ -3,10 +3,10 @@
  *
  * It reads only the index, from its newest part backwards, so a long history doesn't slow it down.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { KeyIndex } from "../../storage/keys/key-index.js";
-import { waitFor } from "../waiting.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { KeyIndex } from "../../storage/keys/key-index.ts";
+import { waitFor } from "../waiting.ts";
 
 /** The error of a request that can't wait any longer for an index. */
 export function stillIndexing(indexedOffset: number, endOffset: number): ProglogError {

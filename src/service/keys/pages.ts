@@ -7,16 +7,16 @@
  * Invariant: a page has every wanted record from its start up to `next`, and `next` is beyond that
  * start.
  */
-import { pageLimit } from "../../common/api/keys/pages.js";
-import type { KeysRequest, RecordPage } from "../../common/api/keys/pages.js";
-import { present } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogRecord } from "../../common/record.js";
-import type { ErasureRow } from "../../storage/checkpoint/rows.js";
-import type { KeyIndex } from "../../storage/keys/key-index.js";
-import type { LogHandle } from "../records/log-handle.js";
-import type { IndexWait } from "./newest-of-key.js";
-import type { RecordSource, SizedRecord } from "../records/records-at.js";
+import { pageLimit } from "../../common/api/keys/pages.ts";
+import type { KeysRequest, RecordPage } from "../../common/api/keys/pages.ts";
+import { present } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogRecord } from "../../common/record.ts";
+import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import type { KeyIndex } from "../../storage/keys/key-index.ts";
+import type { LogHandle } from "../records/log-handle.ts";
+import type { IndexWait } from "./newest-of-key.ts";
+import type { RecordSource, SizedRecord } from "../records/records-at.ts";
 
 /** A page ends early at `bytesMax`, or `ms` milliseconds after visiting its first key or offset. */
 export const pageEnd = { bytesMax: 4 * 1024 * 1024, ms: 500 };

@@ -6,14 +6,14 @@
  *
  * Invariant: a response is marked as complete only if that stream has reached its confirmed end.
  */
-import { lastMax } from "../../common/api/keys/keys.js";
-import type { KeyRead, KeyReadRequest } from "../../common/api/keys/keys.js";
-import type { Clock } from "../../common/clock.js";
-import { invalid } from "../../common/errors.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { LogService, ReadOptions } from "../api.js";
-import type { ReaderMemory } from "../readers/reader-memory.js";
-import { batchesOf } from "../records/tails.js";
+import { lastMax } from "../../common/api/keys/keys.ts";
+import type { KeyRead, KeyReadRequest } from "../../common/api/keys/keys.ts";
+import type { Clock } from "../../common/clock.ts";
+import { invalid } from "../../common/errors.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { LogService, ReadOptions } from "../api.ts";
+import type { ReaderMemory } from "../readers/reader-memory.ts";
+import { batchesOf } from "../records/tails.ts";
 
 /** The size limit of a response. It's small enough to skip the readers' memory budget. */
 const bytesMax = 16 * 1024;

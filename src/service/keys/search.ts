@@ -5,10 +5,10 @@
  * A server remembers nothing about a search. The caller continues it with the offset that it got
  * (ADR-0048).
  */
-import type { Clock } from "../../common/clock.js";
-import { cutOut } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Lane } from "../../common/work-budget.js";
+import type { Clock } from "../../common/clock.ts";
+import { cutOut } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Lane } from "../../common/work-budget.ts";
 import type {
   ListPage,
   ListRequest,
@@ -16,9 +16,9 @@ import type {
   RangeStart,
   ReadOptions,
   StreamRequest,
-} from "../api.js";
-import { progressTo } from "./match-reader.js";
-import { PageFill } from "../records/page-fill.js";
+} from "../api.ts";
+import { progressTo } from "./match-reader.ts";
+import { PageFill } from "../records/page-fill.ts";
 
 /** After this time, a page ends as soon as its stream yields a match or a progress report. */
 const pageMs = 400;

@@ -6,13 +6,13 @@
  * Invariants: a chunk is used only while its log has had no rewrite, so it never shows a removed
  * record. The chunks of all logs share one limit, and an unused chunk is dropped within seconds.
  */
-import { merged, mergedMax } from "../../common/api/merged-batch.js";
-import { setRoutineTimer } from "../../common/clock.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import { isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Lane, Steps } from "../../common/work-budget.js";
-import { shardAt } from "./shard-filter.js";
+import { merged, mergedMax } from "../../common/api/merged-batch.ts";
+import { setRoutineTimer } from "../../common/clock.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { isHole, nextRecordPosition, slicesOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Lane, Steps } from "../../common/work-budget.ts";
+import { shardAt } from "./shard-filter.ts";
 
 /** A chunk counts as at least this large. That limits the number of chunks to search. */
 const chunkBytesMin = 32 * 1024;

@@ -4,13 +4,13 @@
  * Invariant: a record's shard is the one that a client computes from the decoded record. Otherwise
  * no consumer would handle it.
  */
-import { shardOf, shardOfAscii } from "../../common/api/cursors/shares.js";
-import { endOffsetOf } from "../../common/api/gapped-batch.js";
-import type { Shards } from "../../common/api/keys/keys.js";
-import { plainBatches } from "../../common/api/merged-batch.js";
-import { recordAttributes, recordHeaderBytes, textBytesAt } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { progressTo } from "./match-reader.js";
+import { shardOf, shardOfAscii } from "../../common/api/cursors/shares.ts";
+import { endOffsetOf } from "../../common/api/gapped-batch.ts";
+import type { Shards } from "../../common/api/keys/keys.ts";
+import { plainBatches } from "../../common/api/merged-batch.ts";
+import { recordAttributes, recordHeaderBytes, textBytesAt } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { progressTo } from "./match-reader.ts";
 
 /** The shard of the record at a position. */
 export function shardAt(offset: number, records: Buffer, position: number): number {

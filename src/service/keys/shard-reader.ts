@@ -6,14 +6,14 @@
  *
  * Invariant: the reader skips an offset only if it has seen the record, or a hole.
  */
-import { shardCount } from "../../common/api/cursors/shares.js";
-import type { Shards } from "../../common/api/keys/keys.js";
-import { mergedMax, withDeltas } from "../../common/api/merged-batch.js";
-import { timestampOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Lane } from "../../common/work-budget.js";
-import { progressTo } from "./match-reader.js";
-import type { Chunk, ShardedBatch } from "./shard-chunks.js";
+import { shardCount } from "../../common/api/cursors/shares.ts";
+import type { Shards } from "../../common/api/keys/keys.ts";
+import { mergedMax, withDeltas } from "../../common/api/merged-batch.ts";
+import { timestampOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import { progressTo } from "./match-reader.ts";
+import type { Chunk, ShardedBatch } from "./shard-chunks.ts";
 
 /** A call returns after this many chunks, even without records, so that progress is reported. */
 const chunksMax = 32;

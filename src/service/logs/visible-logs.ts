@@ -2,8 +2,8 @@
  * Lists logs for callers that may use only some logs. The names of the other logs stay hidden. A
  * page still has as many logs as the caller asked for, if the caller may use that many.
  */
-import type { LogScope } from "../../security/log-scope.js";
-import type { LogDescription, LogsPage, LogsRequest, LogsService } from "../api.js";
+import type { LogScope } from "../../security/log-scope.ts";
+import type { LogDescription, LogsPage, LogsRequest, LogsService } from "../api.ts";
 
 /** How many logs to look at in one step, whatever the caller asked for. */
 const stepCount = 1000;

@@ -10,14 +10,14 @@
  * comes first in its answer. A last attempt goes only to a call that has just arrived.
  * Tested in `test/unit/service/queues/attempts.test.ts`: "a job that is taken ahead: %s".
  */
-import { jobErrorBytesMax } from "../../common/api/queues/job-error.js";
-import type * as api from "../../common/api/queues/queues.js";
-import type { Random } from "../../common/random.js";
-import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import { crashError, expiryError } from "./crashes.js";
-import { priorityRankOf } from "./job-priorities.js";
-import type { Lease } from "./leases.js";
-import type { Waiting } from "./waiting-calls.js";
+import { jobErrorBytesMax } from "../../common/api/queues/job-error.ts";
+import type * as api from "../../common/api/queues/queues.ts";
+import type { Random } from "../../common/random.ts";
+import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
+import { crashError, expiryError } from "./crashes.ts";
+import { priorityRankOf } from "./job-priorities.ts";
+import type { Lease } from "./leases.ts";
+import type { Waiting } from "./waiting-calls.ts";
 
 export type Failure = Omit<api.Failure, "lease">;
 

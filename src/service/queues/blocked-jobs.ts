@@ -9,14 +9,14 @@
  * Tested in `test/unit/service/queues/strict-order.test.ts`: "a large release keeps its order, and
  * other keys don't wait for it (%j)".
  */
-import { nextTurn } from "../../common/callbacks.js";
-import type { Clock } from "../../common/clock.js";
-import { pageOf } from "../../state-machine/queues/job-pages.js";
-import type { Queue } from "../../state-machine/queues/table.js";
-import { isBlocked } from "../../state-machine/queues/table.js";
-import type { ParkingParts } from "./parking.js";
-import type { KeyedJob, ReadyJobs } from "./ready-jobs.js";
-import type { Tasks } from "./tasks.js";
+import { nextTurn } from "../../common/callbacks.ts";
+import type { Clock } from "../../common/clock.ts";
+import { pageOf } from "../../state-machine/queues/job-pages.ts";
+import type { Queue } from "../../state-machine/queues/table.ts";
+import { isBlocked } from "../../state-machine/queues/table.ts";
+import type { ParkingParts } from "./parking.ts";
+import type { KeyedJob, ReadyJobs } from "./ready-jobs.ts";
+import type { Tasks } from "./tasks.ts";
 
 /** The blocked jobs of a queue. */
 export interface Blockage {

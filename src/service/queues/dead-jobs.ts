@@ -4,12 +4,12 @@
  * one forgotten job would otherwise fill the disk. With strict order, a dead job with a key delays
  * it until somebody acts, because deleting the job would let the later ones overtake it.
  */
-import { deadJobsHoldMs } from "../../common/api/queues/settings.js";
-import type { QueueSettings } from "../../common/api/queues/settings.js";
-import type { Replica } from "../../replica/replica.js";
-import type { LogTrim } from "../../state-machine/log-table.js";
-import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
-import type { Queue } from "../../state-machine/queues/table.js";
+import { deadJobsHoldMs } from "../../common/api/queues/settings.ts";
+import type { QueueSettings } from "../../common/api/queues/settings.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { LogTrim } from "../../state-machine/log-table.ts";
+import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.ts";
+import type { Queue } from "../../state-machine/queues/table.ts";
 
 /** Is stored for a `deadMs` of 0, so that the rule for expiry has no special case. */
 const unlimitedMs = Number.MAX_SAFE_INTEGER;

@@ -7,16 +7,16 @@
  * Tested in `test/unit/service/queues/events.test.ts`: "an erased job leaves no key behind
  * (events on: %s)".
  */
-import { jobErrorBytesMax } from "../../common/api/queues/job-error.js";
-import { eventLogFor } from "../../state-machine/queues/events.js";
-import type { EventsFault } from "../../state-machine/queues/events.js";
-import type { AttemptFacts, JobStep, WithFacts } from "../../state-machine/queues/table.js";
-import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import type { Failure } from "./attempts.js";
-import type { BacklogParts } from "./backlog.js";
-import type { Holders } from "./holders.js";
-import { readRules } from "./leased-records.js";
-import type { Lease, ReadJob } from "./leases.js";
+import { jobErrorBytesMax } from "../../common/api/queues/job-error.ts";
+import { eventLogFor } from "../../state-machine/queues/events.ts";
+import type { EventsFault } from "../../state-machine/queues/events.ts";
+import type { AttemptFacts, JobStep, WithFacts } from "../../state-machine/queues/table.ts";
+import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
+import type { Failure } from "./attempts.ts";
+import type { BacklogParts } from "./backlog.ts";
+import type { Holders } from "./holders.ts";
+import { readRules } from "./leased-records.ts";
+import type { Lease, ReadJob } from "./leases.ts";
 
 export interface EventFactsParts extends Pick<
   BacklogParts,

@@ -2,11 +2,11 @@
  * Validates the log that a queue names in its `events` setting. An event log serves the queues of
  * only one log, so that an erasure in that log can't remove another log's events.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { ErrorCode } from "../../common/errors.js";
-import { eventLogFor } from "../../state-machine/queues/events.js";
-import type { EventsFault } from "../../state-machine/queues/events.js";
-import type { MachineState } from "../../state-machine/state-machine.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { ErrorCode } from "../../common/errors.ts";
+import { eventLogFor } from "../../state-machine/queues/events.ts";
+import type { EventsFault } from "../../state-machine/queues/events.ts";
+import type { MachineState } from "../../state-machine/state-machine.ts";
 
 const faults: Readonly<Record<EventsFault, readonly [ErrorCode, string]>> = {
   "unknown-log": ["unknown-log", "doesn't exist"],

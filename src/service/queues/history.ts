@@ -2,13 +2,13 @@
  * Finds the events of one job, a page at a time.
  * They have the key and the header of a result, so the search for results finds them too.
  */
-import { eventIn } from "../../common/api/queues/job-events.js";
-import type { HistoryPage, JobEvent } from "../../common/api/queues/job-events.js";
-import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.js";
-import type { Clock } from "../../common/clock.js";
-import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
-import type { LogService } from "../api.js";
-import { isJob } from "./job-records.js";
+import { eventIn } from "../../common/api/queues/job-events.ts";
+import type { HistoryPage, JobEvent } from "../../common/api/queues/job-events.ts";
+import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.ts";
+import type { Clock } from "../../common/clock.ts";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.ts";
+import type { LogService } from "../api.ts";
+import { isJob } from "./job-records.ts";
 
 export interface HistorySources {
   readonly clock: Pick<Clock, "now">;

@@ -11,14 +11,14 @@
  * Asserted in `#begin`. Tested in `test/unit/service/queues/clock-and-lease-faults.test.ts`: "the
  * next job of a key waits for the entry that settles the one before".
  */
-import { assert } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import { workerCountMax } from "../../state-machine/queues/table.js";
-import type { BacklogParts } from "./backlog.js";
-import { hashOf } from "./job-keys.js";
-import type { Lease, LeaseName, Worker } from "./leases.js";
-import { isNewer, leaseTermFloor, leaseText, parseLease } from "./leases.js";
-import type { KeyedJob } from "./ready-jobs.js";
+import { assert } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { workerCountMax } from "../../state-machine/queues/table.ts";
+import type { BacklogParts } from "./backlog.ts";
+import { hashOf } from "./job-keys.ts";
+import type { Lease, LeaseName, Worker } from "./leases.ts";
+import { isNewer, leaseTermFloor, leaseText, parseLease } from "./leases.ts";
+import type { KeyedJob } from "./ready-jobs.ts";
 
 export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "queue" | "change"> {
   /** Called when a lease has begun (1) or ended (-1). */

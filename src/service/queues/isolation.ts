@@ -7,12 +7,12 @@
  *
  * There are no notifications. A waiting queue polls, and its reservation expires if it stops.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Queue } from "../../state-machine/queues/table.js";
-import type { Backlog } from "./backlog.js";
-import type { Lease, Worker } from "./leases.js";
-import type { Processes, Reservation } from "./processes.js";
-import type { KeyedJob } from "./ready-jobs.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Queue } from "../../state-machine/queues/table.ts";
+import type { Backlog } from "./backlog.ts";
+import type { Lease, Worker } from "./leases.ts";
+import type { Processes, Reservation } from "./processes.ts";
+import type { KeyedJob } from "./ready-jobs.ts";
 
 /** A process that is reserved for the job at `offset`, and gets no other jobs. */
 export interface HeldProcess {

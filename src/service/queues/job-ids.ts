@@ -2,16 +2,16 @@
  * Deduplicates and finds jobs by id, where the id is the record's key (ADR-0082). Nothing extra is
  * stored: the key index has the key's newest record, and the queue knows that job's state.
  */
-import { rawKeyOf } from "../../common/record.js";
-import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import type { JobIds } from "../keys/guard.js";
-import { requireKeys } from "../keys/guard.js";
-import { stillIndexing } from "../keys/newest-of-key.js";
-import { waitFor } from "../waiting.js";
-import type { Dispatcher } from "./dispatcher.js";
-import { isJob, jobOf } from "./job-records.js";
-import { hasEnded } from "./job-states.js";
-import { lastOffsetOf } from "./newest-only.js";
+import { rawKeyOf } from "../../common/record.ts";
+import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
+import type { JobIds } from "../keys/guard.ts";
+import { requireKeys } from "../keys/guard.ts";
+import { stillIndexing } from "../keys/newest-of-key.ts";
+import { waitFor } from "../waiting.ts";
+import type { Dispatcher } from "./dispatcher.ts";
+import { isJob, jobOf } from "./job-records.ts";
+import { hasEnded } from "./job-states.ts";
+import { lastOffsetOf } from "./newest-only.ts";
 
 const indexWaitMs = 2000;
 

@@ -5,7 +5,7 @@
  * two probably share one. So the leader tells keys apart by their **id**, which has 21 further bits
  * from another function. Ids are never stored: a new leader reads the records again.
  */
-import type { LogRecord } from "../../common/record.js";
+import type { LogRecord } from "../../common/record.ts";
 
 export type KeyId = number;
 

@@ -3,10 +3,10 @@
  * the highest priority to 2 for the lowest. A parked job's rank is in the queue table. An open
  * job's rank must be read from its record.
  */
-import { ruleHeaders } from "../../common/api/queues/job-options.js";
-import type { Priority } from "../../common/api/queues/queues.js";
-import { priorities } from "../../common/api/queues/queues.js";
-import { decodeRecord, recordAttributes, recordHeaderBytes } from "../../common/record.js";
+import { ruleHeaders } from "../../common/api/queues/job-options.ts";
+import type { Priority } from "../../common/api/queues/queues.ts";
+import { priorities } from "../../common/api/queues/queues.ts";
+import { decodeRecord, recordAttributes, recordHeaderBytes } from "../../common/record.ts";
 
 /** The highest first. */
 export const priorityRanks = priorities.map(priorityRankOf);

@@ -6,20 +6,20 @@
  * concurrent reads are limited, and recent batches are cached, because they often contain the next
  * job. Reads of evicted records have separate permits, so that a slow bucket delays no other job.
  */
-import { lossAdvice } from "../../common/api/damage.js";
-import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
-import { cutOut, decodeFrom, isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
-import { Semaphore } from "../../common/semaphore.js";
-import type { Logger } from "../../observability/logger.js";
-import { unknownLog } from "../../replica/refusals.js";
-import type { Replica } from "../../replica/replica.js";
-import { pieceBytes } from "../../storage/record-cuts.js";
-import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
-import { DamageError } from "../../storage/damage.js";
-import { ColdReadPermits } from "../records/read-permits.js";
+import { lossAdvice } from "../../common/api/damage.ts";
+import { present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogRecord, RecordBatch } from "../../common/record.ts";
+import { cutOut, decodeFrom, isHole, nextRecordPosition, slicesOf } from "../../common/record.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import type { Logger } from "../../observability/logger.ts";
+import { unknownLog } from "../../replica/refusals.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { pieceBytes } from "../../storage/record-cuts.ts";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { ColdReadPermits } from "../records/read-permits.ts";
 
 const readBytes = 256 * 1024;
 /** Limits for the cache of batches. */

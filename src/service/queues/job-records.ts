@@ -2,15 +2,15 @@
  * Derives a job's initial state from its record: key hash, priority and due time. A job with an
  * invalid delay starts as dead, so that it doesn't block its queue.
  */
-import { ruleHeaders } from "../../common/api/queues/job-options.js";
-import { delayHeaders, queueRanges } from "../../common/api/queues/queues.js";
-import { slipInRunAt } from "../../common/api/queues/time-slips.js";
-import { isErasure, isStub } from "../../common/api/cleaning/removal.js";
-import { parseTimestamp } from "../../common/api/time-text.js";
-import type { LogRecord } from "../../common/record.js";
-import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import { hashOf, keyIdOf } from "./job-keys.js";
-import { priorityRankOf } from "./job-priorities.js";
+import { ruleHeaders } from "../../common/api/queues/job-options.ts";
+import { delayHeaders, queueRanges } from "../../common/api/queues/queues.ts";
+import { slipInRunAt } from "../../common/api/queues/time-slips.ts";
+import { isErasure, isStub } from "../../common/api/cleaning/removal.ts";
+import { parseTimestamp } from "../../common/api/time-text.ts";
+import type { LogRecord } from "../../common/record.ts";
+import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
+import { hashOf, keyIdOf } from "./job-keys.ts";
+import { priorityRankOf } from "./job-priorities.ts";
 
 /** An answer ends with the record that makes it larger than this. */
 export const answerBytesMax = 1024 * 1024;

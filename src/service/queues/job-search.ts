@@ -7,18 +7,18 @@
  * continues where the other has stopped. The table also covers whatever the index lacks. A search
  * by the start of a key reads the record of every job in the selected state.
  */
-import type * as api from "../../common/api/queues/queues.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogRecord } from "../../common/record.js";
-import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.js";
-import { DamageError } from "../../storage/damage.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import type { KeyMatches } from "../../storage/keys/key-index.js";
-import { keepsKeys } from "../keys/guard.js";
-import type { Dispatcher } from "./dispatcher.js";
-import { hashOf, keyIdOf } from "./job-keys.js";
-import { inState } from "./job-states.js";
-import { changeJobsMax } from "./parking.js";
+import type * as api from "../../common/api/queues/queues.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogRecord } from "../../common/record.ts";
+import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import type { KeyMatches } from "../../storage/keys/key-index.ts";
+import { keepsKeys } from "../keys/guard.ts";
+import type { Dispatcher } from "./dispatcher.ts";
+import { hashOf, keyIdOf } from "./job-keys.ts";
+import { inState } from "./job-states.ts";
+import { changeJobsMax } from "./parking.ts";
 
 /** The offsets from `from` up to, but not including, `to`. */
 interface Range {

@@ -2,7 +2,7 @@
  * A compact map from a job's offset to a number, such as its key id or due time, with look-ups in
  * both directions. It allocates no object per job, because a leader can have two million.
  */
-import { SortedPairs } from "../../state-machine/queues/sorted-pairs.js";
+import { SortedPairs } from "../../state-machine/queues/sorted-pairs.ts";
 
 /** It takes about 40 bytes for each job. */
 export class JobValues {

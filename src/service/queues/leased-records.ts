@@ -2,15 +2,15 @@
  * Reads the records of leased jobs, and copies each job's own options to its lease. It never waits
  * long for the bucket, because leases expire meanwhile.
  */
-import { rulesOf } from "../../common/api/queues/job-options.js";
-import type { LeasedJob } from "../../common/api/queues/queues.js";
-import { present } from "../../common/assert.js";
-import type { LogRecord } from "../../common/record.js";
-import { recordBytes } from "../../common/record.js";
-import { waitFor } from "../waiting.js";
-import type { BacklogParts } from "./backlog.js";
-import { answerBytesMax } from "./job-records.js";
-import type { Lease, ReadJob } from "./leases.js";
+import { rulesOf } from "../../common/api/queues/job-options.ts";
+import type { LeasedJob } from "../../common/api/queues/queues.ts";
+import { present } from "../../common/assert.ts";
+import type { LogRecord } from "../../common/record.ts";
+import { recordBytes } from "../../common/record.ts";
+import { waitFor } from "../waiting.ts";
+import type { BacklogParts } from "./backlog.ts";
+import { answerBytesMax } from "./job-records.ts";
+import type { Lease, ReadJob } from "./leases.ts";
 
 type Sources = Pick<BacklogParts, "reader" | "clock" | "queue">;
 

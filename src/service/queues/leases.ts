@@ -5,11 +5,11 @@
  * A lease's `text` is the token that the worker holds. It has everything that a new leader needs to
  * adopt the lease. Callers must treat it as opaque.
  */
-import type { JobRules } from "../../common/api/queues/job-options.js";
-import type { AttemptFacts, JobStep } from "../../state-machine/queues/table.js";
-import type { MachineState } from "../../state-machine/state-machine.js";
-import type { KeyId } from "./job-keys.js";
-import type { TenantId } from "./tenant-ids.js";
+import type { JobRules } from "../../common/api/queues/job-options.ts";
+import type { AttemptFacts, JobStep } from "../../state-machine/queues/table.ts";
+import type { MachineState } from "../../state-machine/state-machine.ts";
+import type { KeyId } from "./job-keys.ts";
+import type { TenantId } from "./tenant-ids.ts";
 
 export interface LeaseName extends JobStep {
   /** The hash of the job's key. */

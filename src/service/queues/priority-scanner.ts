@@ -3,8 +3,8 @@
  * worker asks. So an urgent job is found at once behind a long backlog. It periodically stores each
  * class's floor in the table, so that the next leader doesn't read the backlog again (ADR-0081).
  */
-import type { PriorityClass, PriorityClassParts } from "./priority-class.js";
-import { Tasks } from "./tasks.js";
+import type { PriorityClass, PriorityClassParts } from "./priority-class.ts";
+import { Tasks } from "./tasks.ts";
 
 /**
  * The number of jobs between scans, and between stores of the floors, as fractions of `aheadMax`.

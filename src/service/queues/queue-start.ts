@@ -2,11 +2,11 @@
  * Turns the `from` of a new or rewound queue into the offset of its first job. That is the record
  * at which a consumer with the same `from` starts.
  */
-import type { QueueStart } from "../../common/api/queues/queues.js";
-import { startTimeOf } from "../../common/api/queues/queues.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogService } from "../api.js";
-import { notApplied } from "../leader.js";
+import type { QueueStart } from "../../common/api/queues/queues.ts";
+import { startTimeOf } from "../../common/api/queues/queues.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LogService } from "../api.ts";
+import { notApplied } from "../leader.ts";
 
 /** A program that passes the present time may have a clock that is this far ahead. */
 const skewMs = 500;

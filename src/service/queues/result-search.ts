@@ -9,17 +9,17 @@
  * Invariant: a search never skips its result, because a range of a log can only lose records.
  * Tested in `test/unit/service/queues/result-search.test.ts`: "finds results in any order".
  */
-import { eventIn } from "../../common/api/queues/job-events.js";
-import { resultHeader } from "../../common/api/queues/job-results.js";
-import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.js";
-import type { Clock } from "../../common/clock.js";
-import { batchWork, decodeBatch } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Lane } from "../../common/work-budget.js";
-import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
-import type { LogService, RangeStart, ReadOptions } from "../api.js";
-import type { ReaderMemory } from "../readers/reader-memory.js";
-import { batchesOf } from "../records/tails.js";
+import { eventIn } from "../../common/api/queues/job-events.ts";
+import { resultHeader } from "../../common/api/queues/job-results.ts";
+import type { FoundResult, ResultRequest } from "../../common/api/queues/job-results.ts";
+import type { Clock } from "../../common/clock.ts";
+import { batchWork, decodeBatch } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.ts";
+import type { LogService, RangeStart, ReadOptions } from "../api.ts";
+import type { ReaderMemory } from "../readers/reader-memory.ts";
+import { batchesOf } from "../records/tails.ts";
 
 /** The caller of a search: its abort signal, and the memory limit for its reads. */
 export interface Searcher {

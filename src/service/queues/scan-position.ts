@@ -5,9 +5,9 @@
  * Tested in `test/unit/service/queues/priorities.test.ts`: "jobs start by level and then by offset,
  * but only with the setting".
  */
-import type { Block } from "./job-index.js";
-import { endOf } from "./job-index.js";
-import type { ParkingParts } from "./parking.js";
+import type { Block } from "./job-index.ts";
+import { endOf } from "./job-index.ts";
+import type { ParkingParts } from "./parking.ts";
 
 type ScanPositionParts = Pick<ParkingParts, "queue" | "index">;
 

@@ -3,8 +3,8 @@
  * all jobs of a key have the same tenant. The leader knows a tenant only by an id, which is a hash
  * like that of a key (job-keys.ts). Jobs without a key share the id `noKey`.
  */
-import type { LogRecord } from "../../common/record.js";
-import { keyIdAt, noKey } from "./job-keys.js";
+import type { LogRecord } from "../../common/record.ts";
+import { keyIdAt, noKey } from "./job-keys.ts";
 
 export type TenantId = number;
 

@@ -10,14 +10,14 @@
  * Tested in `test/unit/service/queues/tenants.test.ts`: "tenantActiveMax holds across workers,
  * priorities and elections".
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { Heap } from "../heap.js";
-import { noKey } from "./job-keys.js";
-import { changeJobsMax } from "./parking.js";
-import type { ParkingParts } from "./parking.js";
-import type { Tasks } from "./tasks.js";
-import type { TenantId } from "./tenant-ids.js";
-import { tenantOf } from "./tenant-ids.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { Heap } from "../heap.ts";
+import { noKey } from "./job-keys.ts";
+import { changeJobsMax } from "./parking.ts";
+import type { ParkingParts } from "./parking.ts";
+import type { Tasks } from "./tasks.ts";
+import type { TenantId } from "./tenant-ids.ts";
+import { tenantOf } from "./tenant-ids.ts";
 
 export interface TenantLoadsParts extends Pick<ParkingParts, "queue" | "reader"> {
   readonly clock: Clock;

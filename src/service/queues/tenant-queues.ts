@@ -12,13 +12,13 @@
  * Tested in `test/unit/service/queues/tenants.test.ts`: "with any memory, each start follows the
  * rules, and every job runs".
  */
-import { present } from "../../common/assert.js";
-import { Heap } from "../heap.js";
-import type { KeyId } from "./job-keys.js";
-import type { Gap, KeyedJob, ReadyJobs, ReadyJobsParts } from "./ready-jobs.js";
-import { bufferedJobsMax, newReadyHeap } from "./ready-jobs.js";
-import type { TenantId } from "./tenant-ids.js";
-import type { TenantLoads } from "./tenant-loads.js";
+import { present } from "../../common/assert.ts";
+import { Heap } from "../heap.ts";
+import type { KeyId } from "./job-keys.ts";
+import type { Gap, KeyedJob, ReadyJobs, ReadyJobsParts } from "./ready-jobs.ts";
+import { bufferedJobsMax, newReadyHeap } from "./ready-jobs.ts";
+import type { TenantId } from "./tenant-ids.ts";
+import type { TenantLoads } from "./tenant-loads.ts";
 
 /** The `key` of its gap is the tenant's id. */
 interface TenantQueue extends Gap {

@@ -10,11 +10,11 @@
  * Invariant: the table never has fewer starts than the last period has had.
  * Asserted in `started`.
  */
-import { optionalQueueDefaults } from "../../common/api/queues/settings.js";
-import { assert, present } from "../../common/assert.js";
-import type { EarlierStarts } from "../../storage/checkpoint/rows.js";
-import type { BacklogParts } from "./backlog.js";
-import type { Holders } from "./holders.js";
+import { optionalQueueDefaults } from "../../common/api/queues/settings.ts";
+import { assert, present } from "../../common/assert.ts";
+import type { EarlierStarts } from "../../storage/checkpoint/rows.ts";
+import type { BacklogParts } from "./backlog.ts";
+import type { Holders } from "./holders.ts";
 
 export interface ThrottleParts extends Pick<
   BacklogParts,

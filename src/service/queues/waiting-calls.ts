@@ -2,7 +2,7 @@
  * The `take` calls that are long-polling one queue. A queue may have thousands of idle or busy
  * workers, so leasing a job must not iterate over all of them.
  */
-import type { Lease, Worker } from "./leases.js";
+import type { Lease, Worker } from "./leases.ts";
 
 /** A call that waits for jobs. */
 export interface Waiting {

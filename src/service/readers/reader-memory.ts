@@ -8,13 +8,13 @@
  *
  * A reader that waits for the bucket loses its permit as soon as another reader needs one.
  */
-import type { Clock } from "../../common/clock.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { LogService, ReadOptions, StreamRequest } from "../api.js";
-import { Round } from "../records/tails.js";
-import type { Delivery } from "../records/tails.js";
-import { SharePool } from "./share-pool.js";
-import type { Share } from "./share-pool.js";
+import type { Clock } from "../../common/clock.ts";
+import type { LogRecord, RecordBatch } from "../../common/record.ts";
+import type { LogService, ReadOptions, StreamRequest } from "../api.ts";
+import { Round } from "../records/tails.ts";
+import type { Delivery } from "../records/tails.ts";
+import { SharePool } from "./share-pool.ts";
+import type { Share } from "./share-pool.ts";
 
 /** A record is in memory three times: as stored, as encoded, and as sent. */
 const copies = 3;

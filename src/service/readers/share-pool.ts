@@ -4,9 +4,9 @@
  *
  * Invariant: the shares stay within the amount, unless there is only one.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { Semaphore } from "../../common/semaphore.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { Semaphore } from "../../common/semaphore.ts";
 
 export interface Share {
   readonly amount: number;

@@ -4,19 +4,19 @@
  *
  * A "step" is a change that commits together with the append: it moves a cursor, or finishes a job.
  */
-import type { Conditions } from "../../common/api/append-batching.js";
-import { invalid, ProglogError } from "../../common/errors.js";
-import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
-import type { Replica } from "../../replica/replica.js";
-import type { CursorStep } from "../../state-machine/cursors/table.js";
-import type { ProducerSequence } from "../../state-machine/producers.js";
-import type { JobStep } from "../../state-machine/queues/table.js";
-import type { CursorMove } from "../api.js";
-import { checkConditions, keepsKeys, keysNotKept } from "../keys/guard.js";
-import { isOffset } from "./log-handle.js";
-import type { LogHandle, ReplicatedLogOptions, ReplicatedLogParts } from "./log-handle.js";
-import { proposeVoid } from "./outcome.js";
-import { storedFrom } from "../cursors/unread.js";
+import type { Conditions } from "../../common/api/append-batching.ts";
+import { invalid, ProglogError } from "../../common/errors.ts";
+import { cursorError, jobError, unknownLog } from "../../replica/refusals.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { CursorStep } from "../../state-machine/cursors/table.ts";
+import type { ProducerSequence } from "../../state-machine/producers.ts";
+import type { JobStep } from "../../state-machine/queues/table.ts";
+import type { CursorMove } from "../api.ts";
+import { checkConditions, keepsKeys, keysNotKept } from "../keys/guard.ts";
+import { isOffset } from "./log-handle.ts";
+import type { LogHandle, ReplicatedLogOptions, ReplicatedLogParts } from "./log-handle.ts";
+import { proposeVoid } from "./outcome.ts";
+import { storedFrom } from "../cursors/unread.ts";
 
 /** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
 const timeoutMsMax = 600_000;

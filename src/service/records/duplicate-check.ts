@@ -9,18 +9,18 @@
  */
 import { isDeepStrictEqual } from "node:util";
 
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.ts";
 import {
   batchWork,
   decodeRecord,
   isHole,
   nextRecordPosition,
   recordPosition,
-} from "../../common/record.js";
-import type { Appended } from "../../replica/proposals.js";
-import type { Append } from "../../state-machine/command.js";
-import { isGapless, keyPrefix } from "../../state-machine/producers.js";
-import type { LogHandle } from "./log-handle.js";
+} from "../../common/record.ts";
+import type { Appended } from "../../replica/proposals.ts";
+import type { Append } from "../../state-machine/command.ts";
+import { isGapless, keyPrefix } from "../../state-machine/producers.ts";
+import type { LogHandle } from "./log-handle.ts";
 
 /** Larger appends are only compared byte by byte, because decoding them would hold up the node. */
 const decodingWorkMax = 4096;

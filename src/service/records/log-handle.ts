@@ -4,21 +4,21 @@
  * If this node doesn't know the log, the log may have been deleted, or this node may not have
  * applied its creation yet. So the handle checks with the leader before it reports `unknown-log`.
  */
-import type { JobFinish } from "../../common/api/queues/queues.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Span } from "../../observability/tracing.js";
-import { unknownLog } from "../../replica/refusals.js";
-import type { Replica } from "../../replica/replica.js";
-import type { JobStep } from "../../state-machine/queues/table.js";
-import type { CommitLog } from "../../storage/commit-log/commit-log.js";
-import type { DamageError } from "../../storage/damage.js";
-import type { ReadOptions } from "../api.js";
-import type { PeerCalls } from "../peer-calls.js";
-import { waitFor } from "../waiting.js";
-import type { JobIds, KeyGuard } from "../keys/guard.js";
-import type { ShardChunks } from "../keys/shard-chunks.js";
-import { readAttributes } from "./record-span.js";
+import type { JobFinish } from "../../common/api/queues/queues.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Span } from "../../observability/tracing.ts";
+import { unknownLog } from "../../replica/refusals.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { JobStep } from "../../state-machine/queues/table.ts";
+import type { CommitLog } from "../../storage/commit-log/commit-log.ts";
+import type { DamageError } from "../../storage/damage.ts";
+import type { ReadOptions } from "../api.ts";
+import type { PeerCalls } from "../peer-calls.ts";
+import { waitFor } from "../waiting.ts";
+import type { JobIds, KeyGuard } from "../keys/guard.ts";
+import type { ShardChunks } from "../keys/shard-chunks.ts";
+import { readAttributes } from "./record-span.ts";
 
 export interface ReplicatedLogOptions {
   /** Maximum bytes of one record's value, key and headers. */

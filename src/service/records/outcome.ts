@@ -10,11 +10,11 @@
  * undecided then, the answer is "unknown". An outcome that follows from applied entries is final,
  * so any node may report it.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { Appended } from "../../replica/proposals.js";
-import type { Replica } from "../../replica/replica.js";
-import type { ProducerSequence, SequenceOutcome } from "../../state-machine/producers.js";
-import type { AppendOutcome } from "../api.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { Appended } from "../../replica/proposals.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { ProducerSequence, SequenceOutcome } from "../../state-machine/producers.ts";
+import type { AppendOutcome } from "../api.ts";
 
 const noRecords = Buffer.alloc(0);
 

@@ -2,17 +2,17 @@
  * Fills a page with records until a limit is reached. The first record is always added, whatever
  * its size. Holes are left out.
  */
-import type { Steps } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.ts";
 import {
   batchWork,
   decodeFrom,
   isHole,
   nextRecordPosition,
   slicesOf,
-} from "../../common/record.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
-import { pieceBytes } from "../../storage/record-cuts.js";
-import type { ListRequest } from "../api.js";
+} from "../../common/record.ts";
+import type { LogRecord, RecordBatch } from "../../common/record.ts";
+import { pieceBytes } from "../../storage/record-cuts.ts";
+import type { ListRequest } from "../api.ts";
 
 const sliceCount = 1024;
 /** A page with at most this many records and few bytes reads pieces instead of whole frames. */

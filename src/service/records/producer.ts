@@ -3,13 +3,13 @@
  * stands for a single append. An id and a key can't clash in the log, because each kind has its own
  * prefix there.
  */
-import { ProglogError } from "../../common/errors.js";
-import { producerIdBytesMax } from "../../state-machine/command.js";
-import { epochOf, epochSequences } from "../../state-machine/kafka/sequences.js";
-import { gaplessPrefix, keyPrefix } from "../../state-machine/producers.js";
-import type { ProducerSequence } from "../../state-machine/producers.js";
+import { ProglogError } from "../../common/errors.ts";
+import { producerIdBytesMax } from "../../state-machine/command.ts";
+import { epochOf, epochSequences } from "../../state-machine/kafka/sequences.ts";
+import { gaplessPrefix, keyPrefix } from "../../state-machine/producers.ts";
+import type { ProducerSequence } from "../../state-machine/producers.ts";
 
-export type { ProducerSequence } from "../../state-machine/producers.js";
+export type { ProducerSequence } from "../../state-machine/producers.ts";
 
 const namePrefix = "p/";
 const prefixBytes = 2;

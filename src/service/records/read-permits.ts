@@ -2,11 +2,11 @@
  * Limits how many reads may wait for the bucket at once. Each holds a permit of a semaphore. Local
  * reads have a separate limit, so a slow bucket never delays them.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { Semaphore } from "../../common/semaphore.js";
-import type { SemaphoreLimits } from "../../common/semaphore.js";
-import type { ReadOptions } from "../api.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { Semaphore } from "../../common/semaphore.ts";
+import type { SemaphoreLimits } from "../../common/semaphore.ts";
+import type { ReadOptions } from "../api.ts";
 
 /** How long a read waits for a permit. Each read ahead of it may wait this long for the bucket. */
 const permitTimeoutMs = 5000;

@@ -2,9 +2,9 @@
  * The attributes and stages of spans for appends and reads. Attribute names follow OpenTelemetry's
  * conventions for messaging.
  */
-import type { Span, SpanAttributes } from "../../observability/tracing.js";
-import type { EntryTimes } from "../../replica/proposals.js";
-import { defaultLogName } from "../../state-machine/log-table.js";
+import type { Span, SpanAttributes } from "../../observability/tracing.ts";
+import type { EntryTimes } from "../../replica/proposals.ts";
+import { defaultLogName } from "../../state-machine/log-table.ts";
 
 /** Describes an append. @param log The name of the log; undefined for the default log. */
 export function appendAttributes(log = defaultLogName, count = 1): SpanAttributes {

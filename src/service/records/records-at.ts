@@ -4,11 +4,11 @@
  *
  * Invariant: the error of a read is thrown only when the caller asks for the affected record.
  */
-import { countBefore } from "../../common/binary-search.js";
-import { batchWork, decodeFrom, isHole, nextRecordPosition } from "../../common/record.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { Lane } from "../../common/work-budget.js";
-import { pieceBytes } from "../../storage/record-cuts.js";
+import { countBefore } from "../../common/binary-search.ts";
+import { batchWork, decodeFrom, isHole, nextRecordPosition } from "../../common/record.ts";
+import type { LogRecord, RecordBatch } from "../../common/record.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import { pieceBytes } from "../../storage/record-cuts.ts";
 
 export interface RecordSource {
   /** Reads the batches from an offset on; undefined if the offset has been trimmed. */

@@ -7,9 +7,9 @@
  */
 import { createCipheriv } from "node:crypto";
 
-import type { Steps } from "../../common/work-budget.js";
-import { recordAttributes, recordTimeBytes, slicesOf, valuePosition } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
+import type { Steps } from "../../common/work-budget.ts";
+import { recordAttributes, recordTimeBytes, slicesOf, valuePosition } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
 
 const sliceCount = 4096;
 const digestBytes = 6;

@@ -2,7 +2,7 @@
  * A log as clients use it, on top of this node's replica. It joins the log's reads (log-reads.ts)
  * and its appends (log-appends.ts).
  */
-import type { ProducerSequence } from "../../state-machine/producers.js";
+import type { ProducerSequence } from "../../state-machine/producers.ts";
 import type {
   AppendAnswer,
   AppendOutcome,
@@ -11,11 +11,11 @@ import type {
   CommittedAppend,
   LogService,
   ProduceOptions,
-} from "../api.js";
-import { LogAppends } from "./log-appends.js";
-import { LogHandle } from "./log-handle.js";
-import type { ReplicatedLogParts } from "./log-handle.js";
-import { LogReads } from "./log-reads.js";
+} from "../api.ts";
+import { LogAppends } from "./log-appends.ts";
+import { LogHandle } from "./log-handle.ts";
+import type { ReplicatedLogParts } from "./log-handle.ts";
+import { LogReads } from "./log-reads.ts";
 
 export class ReplicatedLog extends LogReads implements LogService {
   readonly #appends: LogAppends;

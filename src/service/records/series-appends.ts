@@ -5,16 +5,16 @@
  * in the same turn of the event loop. Raft commits a prefix of a leader's log. So however often a
  * series is sent, and however late a try arrives, no such append overtakes an earlier one.
  */
-import { bytesOfSeries, seriesCountMax } from "../../common/api/series.js";
-import type { SeriesAppend, SeriesRequest, SeriesResult } from "../../common/api/series.js";
-import { invalid, ProglogError } from "../../common/errors.js";
-import { countRecords } from "../../common/record.js";
-import type { Span } from "../../observability/tracing.js";
-import type { LogService } from "../api.js";
-import { checkBytes } from "./append-checks.js";
-import type { ReplicatedLogParts } from "./log-handle.js";
-import { producerFrom, namedProducer } from "./producer.js";
-import type { ProducerSequence } from "./producer.js";
+import { bytesOfSeries, seriesCountMax } from "../../common/api/series.ts";
+import type { SeriesAppend, SeriesRequest, SeriesResult } from "../../common/api/series.ts";
+import { invalid, ProglogError } from "../../common/errors.ts";
+import { countRecords } from "../../common/record.ts";
+import type { Span } from "../../observability/tracing.ts";
+import type { LogService } from "../api.ts";
+import { checkBytes } from "./append-checks.ts";
+import type { ReplicatedLogParts } from "./log-handle.ts";
+import { producerFrom, namedProducer } from "./producer.ts";
+import type { ProducerSequence } from "./producer.ts";
 
 interface Checked extends Pick<SeriesAppend, "ifUnchanged"> {
   readonly records: Buffer;

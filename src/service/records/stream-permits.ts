@@ -4,9 +4,9 @@
  * Each kind has a limit of its own. So long-lived followers can't crowd out the short reads of
  * `update()`, and followers of keys can't crowd out followers of whole logs.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Logger } from "../../observability/logger.js";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Logger } from "../../observability/logger.ts";
 
 export type StreamKind = "reads" | "followers" | "filtered followers" | "appends" | "relays";
 

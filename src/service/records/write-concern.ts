@@ -6,13 +6,13 @@
  * majority counts as a majority, except 1: the leader then answers as soon as its own disk has the
  * append.
  */
-import { ProglogError } from "../../common/errors.js";
-import { quorumCount } from "../../raft/index.js";
-import type { Appended } from "../../replica/proposals.js";
-import type { Replica } from "../../replica/replica.js";
-import type { CopyCount } from "../../replica/replication-waits.js";
-import type { AppendRequest } from "../api.js";
-import { knownOutcome } from "./outcome.js";
+import { ProglogError } from "../../common/errors.ts";
+import { quorumCount } from "../../raft/index.ts";
+import type { Appended } from "../../replica/proposals.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { CopyCount } from "../../replica/replication-waits.ts";
+import type { AppendRequest } from "../api.ts";
+import { knownOutcome } from "./outcome.ts";
 
 /** Which copies to wait for: the leader's alone, as many as the commit needs, or more. */
 type Copies = "leader" | "majority" | CopyCount;

@@ -5,19 +5,19 @@
  * Invariants: an object is either referenced by one segment, or retired (waiting for deletion), or
  * never referenced again. The evicted segments of a log are its oldest ones.
  */
-import { assert } from "../../common/assert.js";
+import { assert } from "../../common/assert.ts";
 import type {
   BaseRow,
   BucketNotes,
   BucketState,
   Checkpoint,
-} from "../../storage/checkpoint/checkpoint.js";
-import type { RetiredRow, Rows } from "../../storage/checkpoint/rows.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { StoredSegment } from "../../storage/commit-log/segment-ref.js";
-import type { SegmentId } from "../../storage/commit-log/segment.js";
-import type { Inherit } from "../inheritance.js";
-import type { LogTable } from "../log-table.js";
+} from "../../storage/checkpoint/checkpoint.ts";
+import type { RetiredRow, Rows } from "../../storage/checkpoint/rows.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { StoredSegment } from "../../storage/commit-log/segment-ref.ts";
+import type { SegmentId } from "../../storage/commit-log/segment.ts";
+import type { Inherit } from "../inheritance.ts";
+import type { LogTable } from "../log-table.ts";
 
 export type BucketChange =
   /** Has no effect if the cluster has a bucket already. */

@@ -8,18 +8,18 @@
  */
 import { crc32 } from "node:zlib";
 
-import { removalDefaults } from "../../common/api/cleaning/removal.js";
-import type { Erasure } from "../../common/api/cleaning/removal.js";
-import { countBefore } from "../../common/binary-search.js";
-import { RowMap } from "../../common/row-map.js";
-import type { Checkpoint, Wipes } from "../../storage/checkpoint/checkpoint.js";
-import type { CompactionRow, ErasureRow, Rows } from "../../storage/checkpoint/rows.js";
-import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { Rewrite } from "../../storage/commit-log/cleaning/segment-rewrites.js";
-import type { BucketTable } from "../bucket/table.js";
-import type { Inherit } from "../inheritance.js";
-import type { LogTable } from "../log-table.js";
-import type { QueueTable } from "../queues/table.js";
+import { removalDefaults } from "../../common/api/cleaning/removal.ts";
+import type { Erasure } from "../../common/api/cleaning/removal.ts";
+import { countBefore } from "../../common/binary-search.ts";
+import { RowMap } from "../../common/row-map.ts";
+import type { Checkpoint, Wipes } from "../../storage/checkpoint/checkpoint.ts";
+import type { CompactionRow, ErasureRow, Rows } from "../../storage/checkpoint/rows.ts";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.ts";
+import type { Rewrite } from "../../storage/commit-log/cleaning/segment-rewrites.ts";
+import type { BucketTable } from "../bucket/table.ts";
+import type { Inherit } from "../inheritance.ts";
+import type { LogTable } from "../log-table.ts";
+import type { QueueTable } from "../queues/table.ts";
 
 /**
  * How many completed erasures are remembered. A wipe drops the older ones. Changing this requires a

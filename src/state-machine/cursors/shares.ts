@@ -10,9 +10,9 @@
  * - A share's shards never change. A new share has a higher epoch than all earlier ones.
  * - The row's `offset` is the lowest offset of a shard.
  */
-import { shardCount } from "../../common/api/cursors/shares.js";
-import { assert } from "../../common/assert.js";
-import type { CursorRow, ShareRow } from "../../storage/checkpoint/rows.js";
+import { shardCount } from "../../common/api/cursors/shares.ts";
+import { assert } from "../../common/assert.ts";
+import type { CursorRow, ShareRow } from "../../storage/checkpoint/rows.ts";
 
 const allShards: readonly number[] = Array.from({ length: shardCount }, (_, shard) => shard);
 

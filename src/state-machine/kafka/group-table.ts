@@ -5,10 +5,10 @@
  * Invariants: a group without members has no rows. A member has a row only while its group lists
  * it. The leader keeps the table within its limits for groups (kafka/groups/coordinator.ts).
  */
-import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.js";
-import type { GroupMemberRow, GroupRow, Rows } from "../../storage/checkpoint/rows.js";
-import { highest } from "../inheritance.js";
-import type { Inherit } from "../inheritance.js";
+import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.ts";
+import type { GroupMemberRow, GroupRow, Rows } from "../../storage/checkpoint/rows.ts";
+import { highest } from "../inheritance.ts";
+import type { Inherit } from "../inheritance.ts";
 
 /** Replaces a group's row, and deletes the members that it doesn't list. */
 export interface GroupChange extends GroupRow {

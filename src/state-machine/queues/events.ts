@@ -8,14 +8,14 @@
  * that job.
  * Tested in `test/unit/service/queues/events.test.ts`: "a repeated end has no second event".
  */
-import { jobErrorOf } from "../../common/api/queues/job-error.js";
-import type { JobEvent } from "../../common/api/queues/job-events.js";
-import { resultHeader } from "../../common/api/queues/job-results.js";
-import { formatFor } from "../../common/formats.js";
-import { writeRecord } from "../../common/record.js";
-import type { CleaningTable } from "../cleaning/table.js";
-import type { LogTable } from "../log-table.js";
-import type { AttemptEnd, Queue, QueueTable } from "./table.js";
+import { jobErrorOf } from "../../common/api/queues/job-error.ts";
+import type { JobEvent } from "../../common/api/queues/job-events.ts";
+import { resultHeader } from "../../common/api/queues/job-results.ts";
+import { formatFor } from "../../common/formats.ts";
+import { writeRecord } from "../../common/record.ts";
+import type { CleaningTable } from "../cleaning/table.ts";
+import type { LogTable } from "../log-table.ts";
+import type { AttemptEnd, Queue, QueueTable } from "./table.ts";
 
 /**
  * Replaces the error text in an event that lacks the job's key. Erasures find events by key, so

@@ -4,7 +4,7 @@
  *
  * Invariant: an atomic append is new only if all of its parts are.
  */
-import type { RememberedAppend, SequenceFault } from "../producers.js";
+import type { RememberedAppend, SequenceFault } from "../producers.ts";
 
 /** Why an atomic append isn't new. `part` is the index of the part that revealed this. */
 export type AtomicDuplicate =

@@ -2,9 +2,9 @@
  * Reads a checkpoint's bucket state, and rewrites its object references for a restored or recovered
  * cluster. That cluster has a new id, and owns only the objects with that id as their prefix.
  */
-import { allSegments, isLocal } from "../checkpoint/checkpoint.js";
-import type { BucketState, Checkpoint } from "../checkpoint/checkpoint.js";
-import type { SegmentRef } from "../commit-log/segment.js";
+import { allSegments, isLocal } from "../checkpoint/checkpoint.ts";
+import type { BucketState, Checkpoint } from "../checkpoint/checkpoint.ts";
+import type { SegmentRef } from "../commit-log/segment.ts";
 
 /**
  * True while another history's journal is ahead of this cluster's. No entry clears `isForked`, so

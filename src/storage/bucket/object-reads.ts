@@ -8,23 +8,23 @@
  * Invariants: every read ends within `readTimeoutMs`. A result is a copy, so it keeps no range in
  * memory.
  */
-import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError, stopping } from "../../common/errors.js";
+import { present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError, stopping } from "../../common/errors.ts";
 import type {
   RemoteIndex,
   RemoteSegments,
   StoredRef,
-} from "../commit-log/bucket/remote-segments.js";
-import { DamageError } from "../damage.js";
-import type { StoredBytes } from "../commit-log/segment-bytes.js";
-import type { ByteRange } from "./bucket.js";
-import { RangeCache } from "./range-cache.js";
-import type { CachedRange } from "./range-cache.js";
-import { RangeRequests, readTimeoutMs, repeatMs } from "./range-requests.js";
-import { decodeIndex } from "./segment-object.js";
-import { runIdleMs, SequentialReads } from "./sequential-reads.js";
-import type { ObjectPart, Span } from "./sequential-reads.js";
+} from "../commit-log/bucket/remote-segments.ts";
+import { DamageError } from "../damage.ts";
+import type { StoredBytes } from "../commit-log/segment-bytes.ts";
+import type { ByteRange } from "./bucket.ts";
+import { RangeCache } from "./range-cache.ts";
+import type { CachedRange } from "./range-cache.ts";
+import { RangeRequests, readTimeoutMs, repeatMs } from "./range-requests.ts";
+import { decodeIndex } from "./segment-object.ts";
+import { runIdleMs, SequentialReads } from "./sequential-reads.ts";
+import type { ObjectPart, Span } from "./sequential-reads.ts";
 
 export interface ObjectReadsParts {
   /**

@@ -16,13 +16,13 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Random } from "../../common/random.js";
-import { finish } from "../../common/work-budget.js";
-import type { Steps } from "../../common/work-budget.js";
-import { digits } from "../checkpoint/rows.js";
-import { segmentId } from "../commit-log/segment.js";
-import type { SegmentId } from "../commit-log/segment.js";
-import { DamageError } from "../damage.js";
+import type { Random } from "../../common/random.ts";
+import { finish } from "../../common/work-budget.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import { digits } from "../checkpoint/rows.ts";
+import { segmentId } from "../commit-log/segment.ts";
+import type { SegmentId } from "../commit-log/segment.ts";
+import { DamageError } from "../damage.ts";
 
 export const checksumBytes = 4;
 const stepBytes = 256 * 1024;

@@ -7,12 +7,12 @@
  *
  * Invariant: a request reserves its space in the cache before it starts.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { DamageError } from "../damage.js";
-import { isNotFound } from "./bucket.js";
-import type { ByteRange } from "./bucket.js";
-import type { CachedRange, RangeCache } from "./range-cache.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { DamageError } from "../damage.ts";
+import { isNotFound } from "./bucket.ts";
+import type { ByteRange } from "./bucket.ts";
+import type { CachedRange, RangeCache } from "./range-cache.ts";
 
 export interface RangeRequestsParts {
   readonly get: (name: string, range: ByteRange, signal: AbortSignal) => Promise<Buffer>;

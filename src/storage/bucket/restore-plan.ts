@@ -9,10 +9,10 @@
  * The plan goes by names and sizes, and makes no request. A caller that knows an object to be
  * damaged leaves it out of the inventory.
  */
-import type { StoredSegment } from "../commit-log/segment-ref.js";
-import { baseName, basePartOf, journalRangeOf } from "./objects.js";
-import type { BaseId, JournalRange } from "./objects.js";
-import { objectBytesOf } from "./segment-object.js";
+import type { StoredSegment } from "../commit-log/segment-ref.ts";
+import { baseName, basePartOf, journalRangeOf } from "./objects.ts";
+import type { BaseId, JournalRange } from "./objects.ts";
+import { objectBytesOf } from "./segment-object.ts";
 
 /** The last objects of a journal may have only entries without a time, from elections. */
 const tailCountMax = 16;

@@ -13,14 +13,14 @@
  */
 import { crc32 } from "node:zlib";
 
-import { eachKeySpan, isHole } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
-import { DamageError } from "../damage.js";
-import type { KeyRow } from "../keys/key-rows.js";
-import { narrowKeys, wideKeys } from "../keys/key-width.js";
-import type { KeyWidth } from "../keys/key-width.js";
-import type { ByteRange } from "./bucket.js";
+import { eachKeySpan, isHole } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.ts";
+import { DamageError } from "../damage.ts";
+import type { KeyRow } from "../keys/key-rows.ts";
+import { narrowKeys, wideKeys } from "../keys/key-width.ts";
+import type { KeyWidth } from "../keys/key-width.ts";
+import type { ByteRange } from "./bucket.ts";
 
 const headerBytes = 18;
 /** A block is indexed in one step. */

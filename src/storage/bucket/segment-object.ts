@@ -12,20 +12,20 @@
  */
 import { crc32 } from "node:zlib";
 
-import { present } from "../../common/assert.js";
-import { batchesIn } from "../commit-log/cleaning/compacted-frames.js";
-import { writeCompressed } from "../commit-log/compressed-file.js";
-import type { CompressBlocks } from "../commit-log/compressed-file.js";
-import type { RemoteIndex, TimeMark } from "../commit-log/bucket/remote-segments.js";
-import type { StoredSegment } from "../commit-log/segment-ref.js";
-import type { SegmentRef } from "../commit-log/segment.js";
-import { SparseIndex } from "../commit-log/sparse-index.js";
-import type { DiskFile } from "../disk/disk.js";
-import { frameBytesOf, readHeader } from "../frame.js";
-import type { KeyWidth } from "../keys/key-width.js";
-import { latestTimeOf } from "../record-time.js";
-import { checksumBytes, withChecksumInSteps } from "./objects.js";
-import { SegmentKeysBuilder } from "./segment-keys.js";
+import { present } from "../../common/assert.ts";
+import { batchesIn } from "../commit-log/cleaning/compacted-frames.ts";
+import { writeCompressed } from "../commit-log/compressed-file.ts";
+import type { CompressBlocks } from "../commit-log/compressed-file.ts";
+import type { RemoteIndex, TimeMark } from "../commit-log/bucket/remote-segments.ts";
+import type { StoredSegment } from "../commit-log/segment-ref.ts";
+import type { SegmentRef } from "../commit-log/segment.ts";
+import { SparseIndex } from "../commit-log/sparse-index.ts";
+import type { DiskFile } from "../disk/disk.ts";
+import { frameBytesOf, readHeader } from "../frame.ts";
+import type { KeyWidth } from "../keys/key-width.ts";
+import { latestTimeOf } from "../record-time.ts";
+import { checksumBytes, withChecksumInSteps } from "./objects.ts";
+import { SegmentKeysBuilder } from "./segment-keys.ts";
 
 const markBytes = 32;
 const markSpacingBytes = 256 * 1024;

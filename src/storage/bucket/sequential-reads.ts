@@ -2,8 +2,8 @@
  * Detects sequential readers of an object from the pattern of their reads. Many readers share
  * one file, so a read doesn't say who makes it.
  */
-import type { Clock } from "../../common/clock.js";
-import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
+import type { Clock } from "../../common/clock.ts";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.ts";
 
 /** The bytes from `from` to just before `to`. */
 export interface Span {

@@ -13,8 +13,8 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Random } from "../../common/random.js";
-import type { Checkpoint, WriterRow } from "../checkpoint/checkpoint.js";
+import type { Random } from "../../common/random.ts";
+import type { Checkpoint, WriterRow } from "../checkpoint/checkpoint.ts";
 
 export interface WriterMark {
   readonly writer: string;

@@ -6,10 +6,10 @@
  * also be void, because a snapshot replaced it. Anything else is damage: entries that the node has
  * acknowledged are gone.
  */
-import { DamageError } from "../damage.js";
-import type { EntryLocations } from "../raft-log/entry-locations.js";
-import { raftFileName } from "../raft-log/raft-file.js";
-import type { Checkpoint } from "./checkpoint.js";
+import { DamageError } from "../damage.ts";
+import type { EntryLocations } from "../raft-log/entry-locations.ts";
+import { raftFileName } from "../raft-log/raft-file.ts";
+import type { Checkpoint } from "./checkpoint.ts";
 
 type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;
 

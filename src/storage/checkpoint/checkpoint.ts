@@ -5,11 +5,11 @@
  * be replayed. Losing the newest checkpoint is harmless if the Raft log reaches back to the
  * previous checkpoint. The node checks this when it starts.
  */
-import type { GivenSettings } from "../../common/api/log-settings.js";
-import { formatFor } from "../../common/formats.js";
-import type { SegmentRef } from "../commit-log/segment.js";
-import { noRows } from "./rows.js";
-import type { Rows } from "./rows.js";
+import type { GivenSettings } from "../../common/api/log-settings.ts";
+import { formatFor } from "../../common/formats.ts";
+import type { SegmentRef } from "../commit-log/segment.ts";
+import { noRows } from "./rows.ts";
+import type { Rows } from "./rows.ts";
 
 /** The newest disk format that this release knows. */
 export const formatVersionMax = 12;

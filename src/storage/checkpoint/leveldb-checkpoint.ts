@@ -14,18 +14,18 @@ import { basename, dirname, resolve } from "node:path";
 import { Level } from "level";
 import type { ChainedBatch } from "level";
 
-import { nextTurn } from "../../common/callbacks.js";
-import type { Clock } from "../../common/clock.js";
-import type { Steps } from "../../common/work-budget.js";
-import type { Disk } from "../disk/disk.js";
-import { levelDbError, makePrivate, NodeDisk } from "../disk/node-disk.js";
-import type { Checkpoint, CheckpointStore } from "./checkpoint.js";
-import { readDatabase } from "./leveldb/database.js";
-import { RowChanges } from "./row-changes.js";
-import type { RowList } from "./row-changes.js";
-import { RowSum } from "./row-sum.js";
-import { checkedCheckpoint, decode, encode, listsOf, sumKey } from "./stored-rows.js";
-import type { Values } from "./stored-rows.js";
+import { nextTurn } from "../../common/callbacks.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Steps } from "../../common/work-budget.ts";
+import type { Disk } from "../disk/disk.ts";
+import { levelDbError, makePrivate, NodeDisk } from "../disk/node-disk.ts";
+import type { Checkpoint, CheckpointStore } from "./checkpoint.ts";
+import { readDatabase } from "./leveldb/database.ts";
+import { RowChanges } from "./row-changes.ts";
+import type { RowList } from "./row-changes.ts";
+import { RowSum } from "./row-sum.ts";
+import { checkedCheckpoint, decode, encode, listsOf, sumKey } from "./stored-rows.ts";
+import type { Values } from "./stored-rows.ts";
 
 /** After this many bytes of rows, reading or writing lets the node do other work. */
 const bytesPerTurn = 64 * 1024;

@@ -5,7 +5,7 @@
  * Unchanged rows usually keep their order, so both lists are walked in step, and only the rows
  * around a change need a key. Any other order gives the same result, but more slowly.
  */
-import type { Steps } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.ts";
 
 /** The rows of one table, or all segments or logs. No two of them have the same key. */
 export interface RowList<Row = object> {

@@ -23,31 +23,31 @@
  */
 import { crc32 } from "node:zlib";
 
-import { assert } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { isHole } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { LogState } from "../checkpoint/checkpoint.js";
-import { crc32Combine } from "../crc32-combine.js";
-import { DamageError, isRepairable } from "../damage.js";
-import { removeIfThere } from "../disk/disk.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
-import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
-import { emptyCompactedBody, spanMax } from "./cleaning/compacted-frames.js";
-import type { CompressBlocks } from "./compressed-file.js";
-import { EvictedSegments } from "./bucket/evicted-segments.js";
-import type { RemoteSegments } from "./bucket/remote-segments.js";
-import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
-import type { StoredSegment } from "./segment-ref.js";
-import { restoreSegments } from "./restore-segments.js";
-import type { Piece } from "./pieces/piece-table.js";
-import { readableOf } from "./salvage.js";
-import { batchesOfSegment, SegmentReader, trimStart } from "./segment-reader.js";
-import { SegmentReplacer } from "./segment-replacement.js";
-import type { SegmentWriter } from "./segment-replacement.js";
-import { SegmentRewrites } from "./cleaning/segment-rewrites.js";
-import type { Rewrite } from "./cleaning/segment-rewrites.js";
+import { assert } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { isHole } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { LogState } from "../checkpoint/checkpoint.ts";
+import { crc32Combine } from "../crc32-combine.ts";
+import { DamageError, isRepairable } from "../damage.ts";
+import { removeIfThere } from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
+import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.ts";
+import { emptyCompactedBody, spanMax } from "./cleaning/compacted-frames.ts";
+import type { CompressBlocks } from "./compressed-file.ts";
+import { EvictedSegments } from "./bucket/evicted-segments.ts";
+import type { RemoteSegments } from "./bucket/remote-segments.ts";
+import { isRewrittenIn, segmentWith } from "./obsolete-files.ts";
+import type { StoredSegment } from "./segment-ref.ts";
+import { restoreSegments } from "./restore-segments.ts";
+import type { Piece } from "./pieces/piece-table.ts";
+import { readableOf } from "./salvage.ts";
+import { batchesOfSegment, SegmentReader, trimStart } from "./segment-reader.ts";
+import { SegmentReplacer } from "./segment-replacement.ts";
+import type { SegmentWriter } from "./segment-replacement.ts";
+import { SegmentRewrites } from "./cleaning/segment-rewrites.ts";
+import type { Rewrite } from "./cleaning/segment-rewrites.ts";
 import {
   Segment,
   bytesIn,
@@ -62,15 +62,15 @@ import {
   segmentId,
   storeName,
   tempNameOf,
-} from "./segment.js";
-import type { SegmentId, SegmentLocation, SegmentRef } from "./segment.js";
-import { SharedResources } from "./shared-resources.js";
-import type { OpenSegments } from "./shared-resources.js";
-import { SparseIndex } from "./sparse-index.js";
-import { TailCache } from "./tail-cache.js";
-import { isTrimmedError, offsetTrimmed, segmentTrimmed } from "./trimmed.js";
-import { WriteBehind } from "./write-behind.js";
-import type { WriteBehindOptions, WriteLoad } from "./write-behind.js";
+} from "./segment.ts";
+import type { SegmentId, SegmentLocation, SegmentRef } from "./segment.ts";
+import { SharedResources } from "./shared-resources.ts";
+import type { OpenSegments } from "./shared-resources.ts";
+import { SparseIndex } from "./sparse-index.ts";
+import { TailCache } from "./tail-cache.ts";
+import { isTrimmedError, offsetTrimmed, segmentTrimmed } from "./trimmed.ts";
+import { WriteBehind } from "./write-behind.ts";
+import type { WriteBehindOptions, WriteLoad } from "./write-behind.ts";
 
 export interface CommitLogOptions extends WriteBehindOptions {
   readonly log: number;

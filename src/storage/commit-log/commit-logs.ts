@@ -14,22 +14,22 @@
  * Invariants: a log's number is never used again. The files of a deleted log stay until a durable
  * checkpoint no longer names them.
  */
-import { assert, present } from "../../common/assert.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
-import { DamageError, isRepairable } from "../damage.js";
-import { DiskError } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import { CommitLog, emptyCommitLog } from "./commit-log.js";
-import type { CommitLogOptions } from "./commit-log.js";
-import { FileRemoval } from "./file-removal.js";
-import { existing } from "./missing-log.js";
-import type { StoredSegment } from "./segment-ref.js";
-import { checkAtStart, checkFrames } from "./segment-check.js";
-import { addTail } from "./segment-tail.js";
-import type { SegmentTail } from "./segment-tail.js";
-import type { Rewrite } from "./cleaning/segment-rewrites.js";
+import { assert, present } from "../../common/assert.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { Checkpoint, LogState } from "../checkpoint/checkpoint.ts";
+import { DamageError, isRepairable } from "../damage.ts";
+import { DiskError } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
+import { CommitLog, emptyCommitLog } from "./commit-log.ts";
+import type { CommitLogOptions } from "./commit-log.ts";
+import { FileRemoval } from "./file-removal.ts";
+import { existing } from "./missing-log.ts";
+import type { StoredSegment } from "./segment-ref.ts";
+import { checkAtStart, checkFrames } from "./segment-check.ts";
+import { addTail } from "./segment-tail.ts";
+import type { SegmentTail } from "./segment-tail.ts";
+import type { Rewrite } from "./cleaning/segment-rewrites.ts";
 import {
   bytesIn,
   firstLocalIn,
@@ -40,10 +40,10 @@ import {
   needsPieces,
   sealedFrom,
   segmentPath,
-} from "./segment.js";
-import type { SegmentId, SegmentRef } from "./segment.js";
-import { SharedResources } from "./shared-resources.js";
-import { segmentTrimmed } from "./trimmed.js";
+} from "./segment.ts";
+import type { SegmentId, SegmentRef } from "./segment.ts";
+import { SharedResources } from "./shared-resources.ts";
+import { segmentTrimmed } from "./trimmed.ts";
 
 /** Called for damage in a segment. */
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;

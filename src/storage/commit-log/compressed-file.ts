@@ -25,11 +25,11 @@ import {
 } from "node:zlib";
 import type { BrotliOptions } from "node:zlib";
 
-import { assert, present } from "../../common/assert.js";
-import { DamageError, NewerFormatError } from "../damage.js";
-import { syncFile, writeAll } from "../disk/disk.js";
-import type { DiskFile } from "../disk/disk.js";
-import type { SegmentBytes, StoredBytes } from "./segment-bytes.js";
+import { assert, present } from "../../common/assert.ts";
+import { DamageError, NewerFormatError } from "../damage.ts";
+import { syncFile, writeAll } from "../disk/disk.ts";
+import type { DiskFile } from "../disk/disk.ts";
+import type { SegmentBytes, StoredBytes } from "./segment-bytes.ts";
 
 const magic = Buffer.from("PLBROTLI");
 const version = 1;

@@ -8,10 +8,10 @@
  */
 import type { Worker } from "node:worker_threads";
 
-import type { Clock, Timer } from "../../common/clock.js";
-import { startHelperThread } from "../helper-thread.js";
-import { brotliOptionsFor, compressInPool } from "./compressed-file.js";
-import type { CompressBlocks } from "./compressed-file.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { startHelperThread } from "../helper-thread.ts";
+import { brotliOptionsFor, compressInPool } from "./compressed-file.ts";
+import type { CompressBlocks } from "./compressed-file.ts";
 
 const idleMs = 10_000;
 /** A request takes milliseconds, but an overloaded machine must not look like a failure. */

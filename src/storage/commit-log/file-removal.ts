@@ -11,13 +11,13 @@
  * may run while the next checkpoint is being saved, but not while a snapshot is being installed. A
  * removal needs no free disk space.
  */
-import type { Clock } from "../../common/clock.js";
-import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { DiskError } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import type { CommitLog } from "./commit-log.js";
-import { removeObsolete } from "./obsolete-files.js";
-import { logDirectory, namedDirectory } from "./segment.js";
+import type { Clock } from "../../common/clock.ts";
+import type { Checkpoint } from "../checkpoint/checkpoint.ts";
+import { DiskError } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
+import type { CommitLog } from "./commit-log.ts";
+import { removeObsolete } from "./obsolete-files.ts";
+import { logDirectory, namedDirectory } from "./segment.ts";
 
 export interface FileRemovalParts {
   readonly disk: Disk;

@@ -2,7 +2,7 @@
  * The error for a log that doesn't exist. While an entry is applied, that is a bug. Background work
  * meets it whenever a log is deleted during an `await` (ADR-0065).
  */
-import { InvariantError } from "../../common/assert.js";
+import { InvariantError } from "../../common/assert.ts";
 
 export class MissingLog extends InvariantError {}
 

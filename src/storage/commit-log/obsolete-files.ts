@@ -4,11 +4,11 @@
  * Invariant: no later entry and no later snapshot creates a file with such a name again, because
  * base offsets of new segments rise, and so do generations. So the files can go at any time.
  */
-import type { LogState } from "../checkpoint/checkpoint.js";
-import { removeIfThere } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import { logDirectory, ordinalFrom, segmentOfFile } from "./segment.js";
-import type { SegmentId, SegmentRef } from "./segment.js";
+import type { LogState } from "../checkpoint/checkpoint.ts";
+import { removeIfThere } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
+import { logDirectory, ordinalFrom, segmentOfFile } from "./segment.ts";
+import type { SegmentId, SegmentRef } from "./segment.ts";
 
 type Named = Omit<SegmentId, "log">;
 

@@ -5,12 +5,12 @@
  * This code checks everything that the checkpoint names before it changes anything. Then it cuts
  * off the records after the checkpoint and removes files that the checkpoint doesn't name.
  */
-import { assert } from "../../common/assert.js";
-import { DamageError, IntactDataError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
-import { Segment, filesOf, storeName } from "./segment.js";
-import type { SegmentLocation, SegmentRef } from "./segment.js";
-import { SparseIndex } from "./sparse-index.js";
+import { assert } from "../../common/assert.ts";
+import { DamageError, IntactDataError } from "../damage.ts";
+import type { Disk } from "../disk/disk.ts";
+import { Segment, filesOf, storeName } from "./segment.ts";
+import type { SegmentLocation, SegmentRef } from "./segment.ts";
+import { SparseIndex } from "./sparse-index.ts";
 
 export interface RestoreParts {
   readonly disk: Disk;

@@ -8,14 +8,14 @@
  * regardless of the bytes in the damaged ranges. Changing its output needs a new disk format
  * (ADR-0063).
  */
-import { holeOf } from "../../common/holes.js";
-import type { RecordBatch } from "../../common/record.js";
-import { isDamage } from "../damage.js";
-import { frameAlignmentBytes, frameBytesOf, isStoredBodyValid, readHeader } from "../frame.js";
-import { batchesIn, removedBy } from "./cleaning/compacted-frames.js";
-import { blockBytes } from "./compressed-file.js";
-import { isFrameOf } from "./segment.js";
-import type { LocatedFrame, Segment, SegmentRef } from "./segment.js";
+import { holeOf } from "../../common/holes.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { isDamage } from "../damage.ts";
+import { frameAlignmentBytes, frameBytesOf, isStoredBodyValid, readHeader } from "../frame.ts";
+import { batchesIn, removedBy } from "./cleaning/compacted-frames.ts";
+import { blockBytes } from "./compressed-file.ts";
+import { isFrameOf } from "./segment.ts";
+import type { LocatedFrame, Segment, SegmentRef } from "./segment.ts";
 
 /** Reads exactly these plain bytes of a copy. @returns undefined if it lacks any of them. */
 export type ReadCopy = (position: number, bytes: number) => Promise<Buffer | undefined>;

@@ -2,13 +2,13 @@
  * Checks the files of a log without opening the log or changing a segment. This lets idle named
  * logs stay closed while they are checked at startup or by the scrub.
  */
-import type { ByteRange } from "../bucket/bucket.js";
-import { DamageError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
-import { unlessDamage } from "./salvage.js";
-import { Segment, firstLocalIn, logDirectory, segmentPath } from "./segment.js";
-import type { SegmentRef } from "./segment.js";
-import { SparseIndex } from "./sparse-index.js";
+import type { ByteRange } from "../bucket/bucket.ts";
+import { DamageError } from "../damage.ts";
+import type { Disk } from "../disk/disk.ts";
+import { unlessDamage } from "./salvage.ts";
+import { Segment, firstLocalIn, logDirectory, segmentPath } from "./segment.ts";
+import type { SegmentRef } from "./segment.ts";
+import { SparseIndex } from "./sparse-index.ts";
 
 function segmentOf(disk: Disk, ref: SegmentRef): Segment {
   const { log } = ref;

@@ -7,16 +7,16 @@
  */
 import { crc32 } from "node:zlib";
 
-import { present } from "../../common/assert.js";
-import { cutOut, isHole } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { DamageError, isDamage } from "../damage.js";
-import { pieceBytes } from "../record-cuts.js";
-import { batchesIn } from "./cleaning/compacted-frames.js";
-import { readPiece } from "./pieces/piece-reads.js";
-import { ordinalFrom } from "./segment.js";
-import type { Segment } from "./segment.js";
-import { isTrimmedError, offsetTrimmed } from "./trimmed.js";
+import { present } from "../../common/assert.ts";
+import { cutOut, isHole } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { DamageError, isDamage } from "../damage.ts";
+import { pieceBytes } from "../record-cuts.ts";
+import { batchesIn } from "./cleaning/compacted-frames.ts";
+import { readPiece } from "./pieces/piece-reads.ts";
+import { ordinalFrom } from "./segment.ts";
+import type { Segment } from "./segment.ts";
+import { isTrimmedError, offsetTrimmed } from "./trimmed.ts";
 
 export interface ReaderParts {
   readonly log: {

@@ -6,15 +6,15 @@
  * and only the rest comes from other nodes. The result is accepted only if it has the segment's
  * expected checksum. This module only writes to a temporary file that will replace the segment.
  */
-import { DamageError } from "../damage.js";
-import { writeAll } from "../disk/disk.js";
-import type { DiskFile } from "../disk/disk.js";
-import { frameBytesOf, frameHeaderBytes, isBodyValid, readHeader } from "../frame.js";
-import type { FrameHeader } from "../frame.js";
-import { blockBytes } from "./compressed-file.js";
-import { isFrameOf, segmentPath } from "./segment.js";
-import type { SegmentRef } from "./segment.js";
-import { SparseIndex } from "./sparse-index.js";
+import { DamageError } from "../damage.ts";
+import { writeAll } from "../disk/disk.ts";
+import type { DiskFile } from "../disk/disk.ts";
+import { frameBytesOf, frameHeaderBytes, isBodyValid, readHeader } from "../frame.ts";
+import type { FrameHeader } from "../frame.ts";
+import { blockBytes } from "./compressed-file.ts";
+import { isFrameOf, segmentPath } from "./segment.ts";
+import type { SegmentRef } from "./segment.ts";
+import { SparseIndex } from "./sparse-index.ts";
 
 /** A copy of the segment, which may be damaged. */
 export interface SegmentCopy {

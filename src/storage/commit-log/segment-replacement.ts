@@ -2,12 +2,12 @@
  * Replaces the files of a log's sealed segments, one at a time, with copies that are written to a
  * temporary file first. A crash leaves either the old file or the new one.
  */
-import { assert } from "../../common/assert.js";
-import { DiskError, removeIfThere, syncFile } from "../disk/disk.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
-import { tempNameOf } from "./segment.js";
-import type { Segment } from "./segment.js";
-import type { SparseIndex } from "./sparse-index.js";
+import { assert } from "../../common/assert.ts";
+import { DiskError, removeIfThere, syncFile } from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
+import { tempNameOf } from "./segment.ts";
+import type { Segment } from "./segment.ts";
+import type { SparseIndex } from "./sparse-index.ts";
 
 /**
  * Writes a copy of a segment into an empty temporary file.

@@ -6,11 +6,11 @@
  */
 import { crc32 } from "node:zlib";
 
-import { isRepairable } from "../damage.js";
-import { DiskError, writeAll } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import { Segment, logDirectory } from "./segment.js";
-import type { SegmentRef } from "./segment.js";
+import { isRepairable } from "../damage.ts";
+import { DiskError, writeAll } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
+import { Segment, logDirectory } from "./segment.ts";
+import type { SegmentRef } from "./segment.ts";
 
 export interface SegmentTail {
   /** The segment in the snapshot. */

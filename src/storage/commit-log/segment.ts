@@ -14,10 +14,10 @@
  * A frame names its log and its segment. So a block that was written to the wrong file isn't
  * served.
  */
-import { assert } from "../../common/assert.js";
-import { ProglogError } from "../../common/errors.js";
-import type { ByteRange } from "../bucket/bucket.js";
-import { DamageError, NewerFormatError, isRepairable } from "../damage.js";
+import { assert } from "../../common/assert.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { ByteRange } from "../bucket/bucket.ts";
+import { DamageError, NewerFormatError, isRepairable } from "../damage.ts";
 import {
   DiskError,
   readWholeFile,
@@ -25,8 +25,8 @@ import {
   replaceFile,
   syncFile,
   writeAll,
-} from "../disk/disk.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
+} from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
 import {
   frameBytesOf,
   frameHeaderBytes,
@@ -34,18 +34,18 @@ import {
   isStoredBodyValid,
   isOfNewerVersion,
   readHeader,
-} from "../frame.js";
-import type { FrameHeader } from "../frame.js";
-import type { PageCache } from "../page-cache.js";
-import { pieceBytes } from "../record-cuts.js";
-import { CompressedFile, isCompressed } from "./compressed-file.js";
-import type { RemoteSegments, StoredRef, TimeMark } from "./bucket/remote-segments.js";
-import { PieceFile } from "./pieces/piece-file.js";
-import { PieceTable, pieceIn } from "./pieces/piece-table.js";
-import type { AddedFrame, Piece } from "./pieces/piece-table.js";
-import type { SegmentBytes, StoredBytes } from "./segment-bytes.js";
-import type { SegmentId, SegmentRef, StoredSegment } from "./segment-ref.js";
-import { SparseIndex } from "./sparse-index.js";
+} from "../frame.ts";
+import type { FrameHeader } from "../frame.ts";
+import type { PageCache } from "../page-cache.ts";
+import { pieceBytes } from "../record-cuts.ts";
+import { CompressedFile, isCompressed } from "./compressed-file.ts";
+import type { RemoteSegments, StoredRef, TimeMark } from "./bucket/remote-segments.ts";
+import { PieceFile } from "./pieces/piece-file.ts";
+import { PieceTable, pieceIn } from "./pieces/piece-table.ts";
+import type { AddedFrame, Piece } from "./pieces/piece-table.ts";
+import type { SegmentBytes, StoredBytes } from "./segment-bytes.ts";
+import type { SegmentId, SegmentRef, StoredSegment } from "./segment-ref.ts";
+import { SparseIndex } from "./sparse-index.ts";
 
 export type { SegmentId, SegmentRef };
 

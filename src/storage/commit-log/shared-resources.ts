@@ -2,12 +2,12 @@
  * The resources that all commit logs of a node share: memory limits, the limit on open files, and
  * the state of their parent directory.
  */
-import { PageCache } from "../page-cache.js";
-import { PieceBuilds } from "./pieces/piece-builds.js";
-import type { Segment, SegmentRef } from "./segment.js";
-import type { SparseIndex } from "./sparse-index.js";
-import { TailLimit } from "./tail-cache.js";
-import { WriteLoad } from "./write-behind.js";
+import { PageCache } from "../page-cache.ts";
+import { PieceBuilds } from "./pieces/piece-builds.ts";
+import type { Segment, SegmentRef } from "./segment.ts";
+import type { SparseIndex } from "./sparse-index.ts";
+import { TailLimit } from "./tail-cache.ts";
+import { WriteLoad } from "./write-behind.ts";
 
 export class SharedResources {
   readonly tail: TailLimit;

@@ -14,9 +14,9 @@
  */
 import { crc32 } from "node:zlib";
 
-import { assert } from "../../common/assert.js";
-import type { FrameHeader } from "../frame.js";
-import { PieceTable } from "./pieces/piece-table.js";
+import { assert } from "../../common/assert.ts";
+import type { FrameHeader } from "../frame.ts";
+import { PieceTable } from "./pieces/piece-table.ts";
 
 const indexSpacingBytes = 4096;
 const headerBytes = 36;

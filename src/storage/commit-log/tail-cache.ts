@@ -5,7 +5,7 @@
  * Batches that haven't reached the file always stay in the cache, regardless of the limit, because
  * they can't be read from anywhere else yet.
  */
-import type { RecordBatch } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.ts";
 
 /**
  * Maximum number of cached batches. A limit on bytes isn't enough, because a batch with a hundred

@@ -2,7 +2,7 @@
  * The errors for records and segments that a trim has removed. They don't mean damage: a reader can
  * continue at the new start of the log.
  */
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.ts";
 
 /** The error for an offset below the start of the log. */
 export function offsetTrimmed(offset: number, startOffset: number): ProglogError {

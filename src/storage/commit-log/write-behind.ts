@@ -9,10 +9,10 @@
  *
  * Invariant: frames reach their files in the order in which they were added.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { DiskError, gathered } from "../disk/disk.js";
-import type { Disk, DiskCallback, DiskFile } from "../disk/disk.js";
-import type { Segment } from "./segment.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { DiskError, gathered } from "../disk/disk.ts";
+import type { Disk, DiskCallback, DiskFile } from "../disk/disk.ts";
+import type { Segment } from "./segment.ts";
 
 export interface WriteBehindOptions {
   readonly directory: string;

@@ -4,7 +4,7 @@
  * Only our own code makes these paths, so a wrong path is a bug, not bad input. The checks stop
  * such a bug from reaching a file outside the data directory.
  */
-import { assert } from "../../common/assert.js";
+import { assert } from "../../common/assert.ts";
 
 const namePattern = /^[A-Za-z0-9._-]{1,255}$/;
 

@@ -3,7 +3,7 @@
  *
  * Nothing here changes the disk.
  */
-import type { Disk } from "./disk.js";
+import type { Disk } from "./disk.ts";
 
 /** Most file systems give each file and each directory whole blocks of this size. */
 export const blockBytes = 4096;

@@ -11,8 +11,8 @@
  * Frequent calls take callbacks, because callbacks cost less than promises. A callback never runs
  * before the call returns. Different calls may complete in any order.
  */
-import type { ErrorCode } from "../../common/errors.js";
-import type { ReadLatency } from "./read-latency.js";
+import type { ErrorCode } from "../../common/errors.ts";
+import type { ReadLatency } from "./read-latency.ts";
 
 /** Why a disk call failed. Only after `full` may the same call be tried again. */
 export type DiskFault = "full" | "not-found" | "exists" | "locked" | "denied" | "io";

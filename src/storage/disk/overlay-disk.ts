@@ -4,9 +4,9 @@
  * It never changes the disk beneath it. To limit its memory, it keeps only the first bytes that are
  * written. Later writes succeed too, but reading them fails.
  */
-import { DiskError } from "./disk.js";
-import type { Disk, DiskCallback, DiskFile, DiskLock } from "./disk.js";
-import { ReadLatency } from "./read-latency.js";
+import { DiskError } from "./disk.ts";
+import type { Disk, DiskCallback, DiskFile, DiskLock } from "./disk.ts";
+import { ReadLatency } from "./read-latency.ts";
 
 interface Written {
   readonly from: number;

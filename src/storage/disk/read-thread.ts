@@ -12,8 +12,8 @@
  */
 import type { Worker } from "node:worker_threads";
 
-import type { Clock } from "../../common/clock.js";
-import { startHelperThread } from "../helper-thread.js";
+import type { Clock } from "../../common/clock.ts";
+import { startHelperThread } from "../helper-thread.ts";
 
 interface SmallRead {
   readonly descriptor: number;

@@ -4,10 +4,10 @@
  */
 import { crc32 } from "node:zlib";
 
-import { emptyCheckpoint } from "../checkpoint/checkpoint.js";
-import type { LogState } from "../checkpoint/checkpoint.js";
-import { isRewrittenIn } from "../commit-log/obsolete-files.js";
-import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
+import { emptyCheckpoint } from "../checkpoint/checkpoint.ts";
+import type { LogState } from "../checkpoint/checkpoint.ts";
+import { isRewrittenIn } from "../commit-log/obsolete-files.ts";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.ts";
 import {
   Segment,
   indexName,
@@ -16,13 +16,13 @@ import {
   namedDirectory,
   segmentOfFile,
   storeName,
-} from "../commit-log/segment.js";
-import type { SegmentLocation, SegmentRef } from "../commit-log/segment.js";
-import { SparseIndex } from "../commit-log/sparse-index.js";
-import { DamageError } from "../damage.js";
-import { DiskError, readWholeFile } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import type { Report } from "./inspect-report.js";
+} from "../commit-log/segment.ts";
+import type { SegmentLocation, SegmentRef } from "../commit-log/segment.ts";
+import { SparseIndex } from "../commit-log/sparse-index.ts";
+import { DamageError } from "../damage.ts";
+import { DiskError, readWholeFile } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
+import type { Report } from "./inspect-report.ts";
 
 /** Checks the segments of all logs. */
 export async function inspectLogs(

@@ -2,10 +2,10 @@
  * What an inspection of a data directory has found (inspect.ts): lines for people, faults, and what
  * could be read.
  */
-import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { isDamage } from "../damage.js";
-import type { Identity } from "../identity.js";
-import type { FoundLog } from "../raft-log/raft-log-recovery.js";
+import type { Checkpoint } from "../checkpoint/checkpoint.ts";
+import { isDamage } from "../damage.ts";
+import type { Identity } from "../identity.ts";
+import type { FoundLog } from "../raft-log/raft-log-recovery.ts";
 
 /** A problem that would stop a start or a read. */
 export interface Fault {

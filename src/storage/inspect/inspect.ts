@@ -14,26 +14,26 @@ import {
   checkFollows,
   checkHolds,
   checkTerm,
-} from "../checkpoint/checkpoint-check.js";
-import { allSegments } from "../checkpoint/checkpoint.js";
-import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { readCheckpointFiles } from "../checkpoint/leveldb-checkpoint.js";
-import { isEvicted } from "../commit-log/segment.js";
-import { readWholeFile } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import { NodeDisk } from "../disk/node-disk.js";
-import { frameBody, frameKinds } from "../frame.js";
-import { identityFaults, readIdentity, refuseLostIdentity } from "../identity.js";
-import type { Identity } from "../identity.js";
-import { markFileName } from "../raft-log/durable-mark.js";
-import { readRaftFileHeader, scanRaftFile, sequenceOf } from "../raft-log/raft-file.js";
-import type { ScannedFile } from "../raft-log/raft-file.js";
-import { checkReaches, findRaftLog } from "../raft-log/raft-log-recovery.js";
-import type { FoundLog } from "../raft-log/raft-log-recovery.js";
-import { raftLogDefaults } from "../raft-log/raft-log.js";
-import { inspectLogs } from "./inspect-logs.js";
-import { Report } from "./inspect-report.js";
-import type { Inspection, StoredState } from "./inspect-report.js";
+} from "../checkpoint/checkpoint-check.ts";
+import { allSegments } from "../checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../checkpoint/checkpoint.ts";
+import { readCheckpointFiles } from "../checkpoint/leveldb-checkpoint.ts";
+import { isEvicted } from "../commit-log/segment.ts";
+import { readWholeFile } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
+import { NodeDisk } from "../disk/node-disk.ts";
+import { frameBody, frameKinds } from "../frame.ts";
+import { identityFaults, readIdentity, refuseLostIdentity } from "../identity.ts";
+import type { Identity } from "../identity.ts";
+import { markFileName } from "../raft-log/durable-mark.ts";
+import { readRaftFileHeader, scanRaftFile, sequenceOf } from "../raft-log/raft-file.ts";
+import type { ScannedFile } from "../raft-log/raft-file.ts";
+import { checkReaches, findRaftLog } from "../raft-log/raft-log-recovery.ts";
+import type { FoundLog } from "../raft-log/raft-log-recovery.ts";
+import { raftLogDefaults } from "../raft-log/raft-log.ts";
+import { inspectLogs } from "./inspect-logs.ts";
+import { Report } from "./inspect-report.ts";
+import type { Inspection, StoredState } from "./inspect-report.ts";
 
 const checkpointDirectory = "checkpoint";
 const raftDirectory = raftLogDefaults.directory;

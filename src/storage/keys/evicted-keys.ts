@@ -2,14 +2,14 @@
  * Reads the keys that are stored with evicted segments (bucket/segment-keys.ts), so that a key
  * index doesn't have to download their values.
  */
-import { unlessAborted } from "../../common/abort.js";
-import type { RecordBatch } from "../../common/record.js";
-import { readSegmentKeys } from "../bucket/segment-keys.js";
-import type { ReadKeyBytes, SegmentKeys } from "../bucket/segment-keys.js";
-import { DamageError } from "../damage.js";
-import type { IndexedLog } from "./key-runs.js";
-import { narrowKeys } from "./key-width.js";
-import type { KeyWidth } from "./key-width.js";
+import { unlessAborted } from "../../common/abort.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { readSegmentKeys } from "../bucket/segment-keys.ts";
+import type { ReadKeyBytes, SegmentKeys } from "../bucket/segment-keys.ts";
+import { DamageError } from "../damage.ts";
+import type { IndexedLog } from "./key-runs.ts";
+import { narrowKeys } from "./key-width.ts";
+import type { KeyWidth } from "./key-width.ts";
 
 interface EvictedKeysParts {
   readonly log: IndexedLog;

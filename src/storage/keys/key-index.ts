@@ -8,28 +8,28 @@
  *
  * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
  */
-import type { KeyMatch } from "../../common/api/keys/keys.js";
-import { ProglogError } from "../../common/errors.js";
-import type { Semaphore } from "../../common/semaphore.js";
-import type { WorkBudget } from "../../common/work-budget.js";
-import { eachKeySpan, isHole, rawKeyOf, slicesOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { DamageError } from "../damage.js";
-import { DiskError, removeIfThere } from "../disk/disk.js";
-import { EvictedKeys } from "./evicted-keys.js";
-import { mergedRows } from "./key-rows.js";
-import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
-import { KeyRun } from "./key-run.js";
-import type { RunFiles } from "./key-run.js";
-import { mergeable, nextSequence, openRuns, runName } from "./key-runs.js";
-import type { IndexedLog } from "./key-runs.js";
-import { firstKeys, hashedKeys } from "./key-walks.js";
-import type { WalkedParts } from "./key-walks.js";
-import type { KeyWidth } from "./key-width.js";
-import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.js";
-import type { Covered } from "./live-rows.js";
-import { RecentKeys } from "./recent-keys.js";
-import type { MarkedRange } from "./run-file.js";
+import type { KeyMatch } from "../../common/api/keys/keys.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { Semaphore } from "../../common/semaphore.ts";
+import type { WorkBudget } from "../../common/work-budget.ts";
+import { eachKeySpan, isHole, rawKeyOf, slicesOf } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { DamageError } from "../damage.ts";
+import { DiskError, removeIfThere } from "../disk/disk.ts";
+import { EvictedKeys } from "./evicted-keys.ts";
+import { mergedRows } from "./key-rows.ts";
+import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.ts";
+import { KeyRun } from "./key-run.ts";
+import type { RunFiles } from "./key-run.ts";
+import { mergeable, nextSequence, openRuns, runName } from "./key-runs.ts";
+import type { IndexedLog } from "./key-runs.ts";
+import { firstKeys, hashedKeys } from "./key-walks.ts";
+import type { WalkedParts } from "./key-walks.ts";
+import type { KeyWidth } from "./key-width.ts";
+import { holesIn, liveRows, logReplaced, rewrittenSince } from "./live-rows.ts";
+import type { Covered } from "./live-rows.ts";
+import { RecentKeys } from "./recent-keys.ts";
+import type { MarkedRange } from "./run-file.ts";
 
 export interface KeyIndexParts extends RunFiles {
   readonly directory: string;

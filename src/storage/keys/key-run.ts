@@ -4,18 +4,18 @@
  */
 import { crc32 } from "node:zlib";
 
-import { present } from "../../common/assert.js";
-import { recordPosition } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import { syncFile } from "../disk/disk.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
-import { PageCache } from "../page-cache.js";
-import type { CachedPages } from "../page-cache.js";
-import { decodeRows, isBefore, newestRows, offsetsOfKey } from "./key-rows.js";
-import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.js";
-import type { KeyWidth } from "./key-width.js";
-import { damagedRun, decodeSection, pagesWithKey, readTop, writeRun } from "./run-file.js";
-import type { MarkedRange, Page, RunTop } from "./run-file.js";
+import { present } from "../../common/assert.ts";
+import { recordPosition } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { syncFile } from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
+import { PageCache } from "../page-cache.ts";
+import type { CachedPages } from "../page-cache.ts";
+import { decodeRows, isBefore, newestRows, offsetsOfKey } from "./key-rows.ts";
+import type { KeyRow, KeyRows, KeyWalk } from "./key-rows.ts";
+import type { KeyWidth } from "./key-width.ts";
+import { damagedRun, decodeSection, pagesWithKey, readTop, writeRun } from "./run-file.ts";
+import type { MarkedRange, Page, RunTop } from "./run-file.ts";
 
 /**
  * A checksum that distinguishes the last record of a batch from other records that a log could have

@@ -2,16 +2,16 @@
  * The files of an index by key, which are called runs (key-run.ts). At a start, the runs that cover
  * consecutive offsets are opened. Runs are merged so that each is larger than the next few.
  */
-import { cutOut, isHole } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { ReadKeyBytes } from "../bucket/segment-keys.js";
-import type { StoredRef } from "../commit-log/bucket/remote-segments.js";
-import type { SegmentRef } from "../commit-log/segment.js";
-import { DamageError } from "../damage.js";
-import { removeIfThere } from "../disk/disk.js";
-import { KeyRun, markOf } from "./key-run.js";
-import type { RunFiles } from "./key-run.js";
-import type { MarkedRange } from "./run-file.js";
+import { cutOut, isHole } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { ReadKeyBytes } from "../bucket/segment-keys.ts";
+import type { StoredRef } from "../commit-log/bucket/remote-segments.ts";
+import type { SegmentRef } from "../commit-log/segment.ts";
+import { DamageError } from "../damage.ts";
+import { removeIfThere } from "../disk/disk.ts";
+import { KeyRun, markOf } from "./key-run.ts";
+import type { RunFiles } from "./key-run.ts";
+import type { MarkedRange } from "./run-file.ts";
 
 /** What an index by key reads of its log. */
 export interface IndexedLog {

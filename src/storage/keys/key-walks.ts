@@ -3,12 +3,12 @@
  *
  * A walk keeps no state between two calls, so runs may be written and merged in between.
  */
-import type { Lane } from "../../common/work-budget.js";
-import { rangeOf } from "./key-rows.js";
-import type { KeyRow, KeyWalk } from "./key-rows.js";
-import type { KeyRun } from "./key-run.js";
-import type { KeyWidth } from "./key-width.js";
-import type { RecentKeys } from "./recent-keys.js";
+import type { Lane } from "../../common/work-budget.ts";
+import { rangeOf } from "./key-rows.ts";
+import type { KeyRow, KeyWalk } from "./key-rows.ts";
+import type { KeyRun } from "./key-run.ts";
+import type { KeyWidth } from "./key-width.ts";
+import type { RecentKeys } from "./recent-keys.ts";
 
 /** The parts of an index at one moment. */
 export interface WalkedParts {

@@ -2,13 +2,13 @@
  * Leaves the rows of removed records out of a run (key-run.ts). The log says which records these
  * are: the holes in its segments of a later generation than the run's.
  */
-import { ProglogError } from "../../common/errors.js";
-import { isHole } from "../../common/record.js";
-import type { Lane } from "../../common/work-budget.js";
-import type { SegmentRef } from "../commit-log/segment.js";
-import type { EvictedKeys } from "./evicted-keys.js";
-import { rowEnd, rowOffset } from "./key-rows.js";
-import type { IndexedLog } from "./key-runs.js";
+import { ProglogError } from "../../common/errors.ts";
+import { isHole } from "../../common/record.ts";
+import type { Lane } from "../../common/work-budget.ts";
+import type { SegmentRef } from "../commit-log/segment.ts";
+import type { EvictedKeys } from "./evicted-keys.ts";
+import { rowEnd, rowOffset } from "./key-rows.ts";
+import type { IndexedLog } from "./key-runs.ts";
 
 /** The offsets that a part of an index covers, and the log's generation when it was made. */
 export interface Covered {

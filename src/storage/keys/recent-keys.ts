@@ -2,15 +2,15 @@
  * The keys of the newest records of a log, for its index by key. They are in memory until they are
  * written as a run (key-run.ts).
  */
-import { countBefore } from "../../common/binary-search.js";
-import { eachKey } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
-import type { SegmentKeys } from "../bucket/segment-keys.js";
-import { encodeRows } from "./key-rows.js";
-import type { KeyRow, KeyWalk } from "./key-rows.js";
-import { markOf } from "./key-run.js";
-import type { KeyWidth } from "./key-width.js";
-import type { MarkedRange } from "./run-file.js";
+import { countBefore } from "../../common/binary-search.ts";
+import { eachKey } from "../../common/record.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import type { SegmentKeys } from "../bucket/segment-keys.ts";
+import { encodeRows } from "./key-rows.ts";
+import type { KeyRow, KeyWalk } from "./key-rows.ts";
+import { markOf } from "./key-run.ts";
+import type { KeyWidth } from "./key-width.ts";
+import type { MarkedRange } from "./run-file.ts";
 
 /** Minimum number of rows in each part that `rows` returns, except the last one. */
 const partRows = 1024;

@@ -18,13 +18,13 @@
  */
 import { crc32 } from "node:zlib";
 
-import { DamageError } from "../damage.js";
-import { writeAll } from "../disk/disk.js";
-import type { DiskFile } from "../disk/disk.js";
-import { compareKey, rowAt, rowEnd } from "./key-rows.js";
-import type { KeyRow, KeyRows } from "./key-rows.js";
-import { wideKeys } from "./key-width.js";
-import type { KeyWidth } from "./key-width.js";
+import { DamageError } from "../damage.ts";
+import { writeAll } from "../disk/disk.ts";
+import type { DiskFile } from "../disk/disk.ts";
+import { compareKey, rowAt, rowEnd } from "./key-rows.ts";
+import type { KeyRow, KeyRows } from "./key-rows.ts";
+import { wideKeys } from "./key-width.ts";
+import type { KeyWidth } from "./key-width.ts";
 
 /** A range of offsets in one log. The mark shows whether a log has the same records there. */
 export interface MarkedRange {

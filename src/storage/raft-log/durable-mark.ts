@@ -15,10 +15,10 @@
  * Invariant: a mark is written only after everything that it names is durable. So a mark that is
  * old, damaged or missing never causes a false alarm.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { DiskError, readWholeFile, syncFile, writeAll } from "../disk/disk.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
-import { controlFrame, frameKinds, readHeader, stampLocation } from "../frame.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { DiskError, readWholeFile, syncFile, writeAll } from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
+import { controlFrame, frameKinds, readHeader, stampLocation } from "../frame.ts";
 
 export const markFileName = "durable";
 /** The longest time from a sync of the log until its mark is written. */

@@ -7,7 +7,7 @@
  *
  * Invariant: there is a location for every index from `firstIndex` to `lastIndex`.
  */
-import { assert, present } from "../../common/assert.js";
+import { assert, present } from "../../common/assert.ts";
 
 export interface EntryLocation {
   /** Sequence of the file. */

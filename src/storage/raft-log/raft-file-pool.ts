@@ -6,13 +6,13 @@
  * file in the log. A full disk delays the preparation: `isFull` is true, and the pool tries again
  * every `fullRetryMs`.
  */
-import { assert } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { randomInteger } from "../../common/random.js";
-import type { Random } from "../../common/random.js";
-import { DiskError, syncFile, writeAll } from "../disk/disk.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
-import { encodeRaftFileHeader, raftFileName, tempFileName } from "./raft-file.js";
+import { assert } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { randomInteger } from "../../common/random.ts";
+import type { Random } from "../../common/random.ts";
+import { DiskError, syncFile, writeAll } from "../disk/disk.ts";
+import type { Disk, DiskFile } from "../disk/disk.ts";
+import { encodeRaftFileHeader, raftFileName, tempFileName } from "./raft-file.ts";
 
 /** An open file of the log. */
 export interface LogFile {

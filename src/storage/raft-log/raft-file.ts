@@ -25,9 +25,9 @@
  */
 import { crc32 } from "node:zlib";
 
-import { DamageError, NewerFormatError } from "../damage.js";
-import { readWholeFile } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
+import { DamageError, NewerFormatError } from "../damage.ts";
+import { readWholeFile } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
 import {
   findFileId,
   frameBytesOf,
@@ -38,8 +38,8 @@ import {
   readFileId,
   readHeader,
   readPreambleBytes,
-} from "../frame.js";
-import type { FrameHeader } from "../frame.js";
+} from "../frame.ts";
+import type { FrameHeader } from "../frame.ts";
 
 export const raftFileHeaderBytes = 4096;
 const magic = "PLRAFT01";

@@ -18,12 +18,12 @@
  * (ADR-0004). A full disk only causes a delay: the log needs space only to prepare a new file, and
  * it retries the preparation.
  */
-import { assert, present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
-import { DamageError, IntactDataError } from "../damage.js";
-import { gathered, syncFile, writeAll } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
+import { assert, present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { Random } from "../../common/random.ts";
+import { DamageError, IntactDataError } from "../damage.ts";
+import { gathered, syncFile, writeAll } from "../disk/disk.ts";
+import type { Disk } from "../disk/disk.ts";
 import {
   controlFrame,
   frameBytesOf,
@@ -31,14 +31,14 @@ import {
   isBodyValid,
   readHeader,
   stampLocation,
-} from "../frame.js";
-import { MarkWriter } from "./durable-mark.js";
-import type { EntryLocations } from "./entry-locations.js";
-import { RaftFilePool, zero } from "./raft-file-pool.js";
-import type { LogFile } from "./raft-file-pool.js";
-import { raftFileHeaderBytes } from "./raft-file.js";
-import { checkReaches, findRaftLog, forgetCut, syncFound } from "./raft-log-recovery.js";
-import type { FoundLog, StoredHardState } from "./raft-log-recovery.js";
+} from "../frame.ts";
+import { MarkWriter } from "./durable-mark.ts";
+import type { EntryLocations } from "./entry-locations.ts";
+import { RaftFilePool, zero } from "./raft-file-pool.ts";
+import type { LogFile } from "./raft-file-pool.ts";
+import { raftFileHeaderBytes } from "./raft-file.ts";
+import { checkReaches, findRaftLog, forgetCut, syncFound } from "./raft-log-recovery.ts";
+import type { FoundLog, StoredHardState } from "./raft-log-recovery.ts";
 
 export interface RaftLogOptions {
   readonly directory: string;

@@ -10,17 +10,17 @@
  */
 import { crc32 } from "node:zlib";
 
-import { assert } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { BucketError, removeCountMax } from "../../storage/bucket/bucket.js";
+import { assert } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { BucketError, removeCountMax } from "../../storage/bucket/bucket.ts";
 import type {
   Bucket,
   ByteRange,
   ListedObject,
   ListPage,
   ListRequest,
-} from "../../storage/bucket/bucket.js";
-import type { SeededRandom } from "../seeded-random.js";
+} from "../../storage/bucket/bucket.ts";
+import type { SeededRandom } from "../seeded-random.ts";
 
 export type BucketOperation = "put" | "get" | "list" | "copy" | "remove";
 

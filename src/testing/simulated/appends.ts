@@ -7,24 +7,24 @@
  */
 import { EventEmitter } from "node:events";
 
-import { peerMessageBytesMax } from "../../agent/node-core.js";
-import type { NodeCore } from "../../agent/node-core.js";
-import type { ProduceBatchCall } from "../../client/grpc/node-calls.js";
-import { ProglogError } from "../../common/errors.js";
-import { batchAppendFrom, concernFrom } from "../../rpc/log/log-messages.js";
-import { markedIfBusy } from "../../rpc/log/produce-batch.js";
-import { RelayStream } from "../../rpc/peer/relay-stream.js";
-import type { RelayLimits } from "../../rpc/peer/relay-stream.js";
-import { produceErrorFrom } from "../../rpc/server/grpc-errors.js";
-import { everyLog } from "../../security/log-scope.js";
-import { waitsForReplication } from "../../service/api.js";
-import type { AppendAnswer, AppendRequest } from "../../service/api.js";
-import { recordsOf } from "../../service/log-sources.js";
-import { decodeBatchRequest, encodeBatchRequest, separate } from "../../wire/log-codec.js";
-import type { BatchId, BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.js";
-import { hostOf } from "./network.js";
-import { clusterRefusal, SimulatedStream } from "./stream.js";
-import type { StreamParts } from "./stream.js";
+import { peerMessageBytesMax } from "../../agent/node-core.ts";
+import type { NodeCore } from "../../agent/node-core.ts";
+import type { ProduceBatchCall } from "../../client/grpc/node-calls.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { batchAppendFrom, concernFrom } from "../../rpc/log/log-messages.ts";
+import { markedIfBusy } from "../../rpc/log/produce-batch.ts";
+import { RelayStream } from "../../rpc/peer/relay-stream.ts";
+import type { RelayLimits } from "../../rpc/peer/relay-stream.ts";
+import { produceErrorFrom } from "../../rpc/server/grpc-errors.ts";
+import { everyLog } from "../../security/log-scope.ts";
+import { waitsForReplication } from "../../service/api.ts";
+import type { AppendAnswer, AppendRequest } from "../../service/api.ts";
+import { recordsOf } from "../../service/log-sources.ts";
+import { decodeBatchRequest, encodeBatchRequest, separate } from "../../wire/log-codec.ts";
+import type { BatchId, BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.ts";
+import { hostOf } from "./network.ts";
+import { clusterRefusal, SimulatedStream } from "./stream.ts";
+import type { StreamParts } from "./stream.ts";
 
 const limits: RelayLimits = {
   relayCountMax: 16_384,

@@ -3,14 +3,14 @@
  * node's services, and requests for segments and snapshots. The bytes of records, segments and
  * snapshots are copied, as a real connection would do.
  */
-import type { NodeCore } from "../../agent/node-core.js";
-import { unlessAborted } from "../../common/abort.js";
-import { operations, waitMsOf } from "../../common/api/operations.js";
-import type { In, Name, Out } from "../../common/api/operations.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LeaderHint } from "../../common/errors.js";
-import type { SegmentSource } from "../../replica/repair/segment-exchange.js";
-import type { SnapshotPart, SnapshotSource } from "../../replica/snapshot/snapshot-parts.js";
+import type { NodeCore } from "../../agent/node-core.ts";
+import { unlessAborted } from "../../common/abort.ts";
+import { operations, waitMsOf } from "../../common/api/operations.ts";
+import type { In, Name, Out } from "../../common/api/operations.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type { LeaderHint } from "../../common/errors.ts";
+import type { SegmentSource } from "../../replica/repair/segment-exchange.ts";
+import type { SnapshotPart, SnapshotSource } from "../../replica/snapshot/snapshot-parts.ts";
 import type {
   AppendAnswer,
   AppendReceipt,
@@ -21,15 +21,15 @@ import type {
   JoinReceipt,
   JoinRequest,
   NodeIdentity,
-} from "../../service/api.js";
-import type { PeerCalls, PeerRequestOptions } from "../../service/peer-calls.js";
-import { SimulatedRelays } from "./appends.js";
-import type { CallEndpoint } from "./call-endpoint.js";
-import { hostOf } from "./network.js";
-import type { Endpoint, SimulatedNetwork } from "./network.js";
-import { callOver, unanswered } from "./operations.js";
-import type { SimulatedProcess } from "./process.js";
-import { SimulatedStream } from "./stream.js";
+} from "../../service/api.ts";
+import type { PeerCalls, PeerRequestOptions } from "../../service/peer-calls.ts";
+import { SimulatedRelays } from "./appends.ts";
+import type { CallEndpoint } from "./call-endpoint.ts";
+import { hostOf } from "./network.ts";
+import type { Endpoint, SimulatedNetwork } from "./network.ts";
+import { callOver, unanswered } from "./operations.ts";
+import type { SimulatedProcess } from "./process.ts";
+import { SimulatedStream } from "./stream.ts";
 
 /** Time limit for calls that may wait for a commit: changes, and questions about an outcome. */
 const changeTimeoutMs = 10_000;

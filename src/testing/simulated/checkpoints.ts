@@ -7,11 +7,11 @@
  */
 import { crc32 } from "node:zlib";
 
-import { decodeCheckpoint, encodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
-import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../storage/damage.js";
-import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
-import type { Disk } from "../../storage/disk/disk.js";
+import { decodeCheckpoint, encodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.ts";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../storage/damage.ts";
+import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.ts";
+import type { Disk } from "../../storage/disk/disk.ts";
 
 export const checkpointFile = "checkpoint.json";
 

@@ -13,18 +13,18 @@
  * calls in flight and later calls never get an answer. Only `close` and `release` still work, so
  * that the remains of a dead node can be cleaned up.
  */
-import { assert, assertSafe, present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
-import { randomInteger } from "../../common/random.js";
-import type { Random } from "../../common/random.js";
-import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "../../storage/disk/disk.js";
-import { ReadLatency } from "../../storage/disk/read-latency.js";
-import { SimulatedDirectory, SimulatedFileSystem, SimulatedInode } from "./file-system.js";
-import type { CrashMode, SimulatedNode } from "./file-system.js";
+import { assert, assertSafe, present } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
+import { randomInteger } from "../../common/random.ts";
+import type { Random } from "../../common/random.ts";
+import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.ts";
+import { DiskError } from "../../storage/disk/disk.ts";
+import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "../../storage/disk/disk.ts";
+import { ReadLatency } from "../../storage/disk/read-latency.ts";
+import { SimulatedDirectory, SimulatedFileSystem, SimulatedInode } from "./file-system.ts";
+import type { CrashMode, SimulatedNode } from "./file-system.ts";
 
-export type { CrashMode } from "./file-system.js";
+export type { CrashMode } from "./file-system.ts";
 
 /** Runs a function later, never synchronously. A delay of 0 means as soon as possible. */
 export type Schedule = (delayMs: number, run: () => void) => void;

@@ -17,9 +17,9 @@
  * Invariant: the current state is the durable state with all pending changes applied in order,
  * except for bytes that a failed sync left in the cache.
  */
-import { assert, assertSafe } from "../../common/assert.js";
-import { randomInteger } from "../../common/random.js";
-import type { Random } from "../../common/random.js";
+import { assert, assertSafe } from "../../common/assert.ts";
+import { randomInteger } from "../../common/random.ts";
+import type { Random } from "../../common/random.ts";
 
 const pageBytes = 4096;
 const zeroPage = Buffer.alloc(pageBytes);

@@ -7,14 +7,14 @@
  * streams hold here too. A message never reaches the wrong node, or a node of another cluster. If a
  * stream breaks, its sender notices that sooner or later. A cut link drops messages silently.
  */
-import { ProglogError } from "../../common/errors.js";
-import type { Member, Message, NodeId } from "../../raft/index.js";
-import { isBulk } from "../../replica/transport.js";
-import type { NodeInfo, Peer, Transport } from "../../replica/transport.js";
-import { decodeMessage, encodeMessage } from "../../rpc/peer/raft-codec.js";
-import type { SeededRandom } from "../seeded-random.js";
-import type { Simulation } from "../simulation.js";
-import type { SimulatedProcess } from "./process.js";
+import { ProglogError } from "../../common/errors.ts";
+import type { Member, Message, NodeId } from "../../raft/index.ts";
+import { isBulk } from "../../replica/transport.ts";
+import type { NodeInfo, Peer, Transport } from "../../replica/transport.ts";
+import { decodeMessage, encodeMessage } from "../../rpc/peer/raft-codec.ts";
+import type { SeededRandom } from "../seeded-random.ts";
+import type { Simulation } from "../simulation.ts";
+import type { SimulatedProcess } from "./process.ts";
 
 /** How a link behaves. */
 export interface LinkFaults {

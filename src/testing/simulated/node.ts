@@ -3,28 +3,28 @@
  * simulated disk, network and clock. It can be killed, lose power, be paused, stopped and wiped.
  * Its options stay the same across restarts.
  */
-import { membershipLookMs, NodeCore } from "../../agent/node-core.js";
-import type { NodeCoreParts, NodeLimits, NodeObserver } from "../../agent/node-core.js";
-import { NodeDirectory } from "../../agent/node-directory.js";
-import type { NodeOptions } from "../../agent/options/options.js";
-import { replaceDamaged } from "../../agent/replacement.js";
-import { WorkBudget } from "../../common/work-budget.js";
-import { silentLogger } from "../../observability/logger.js";
-import type { Logger } from "../../observability/logger.js";
-import type { Member } from "../../raft/index.js";
-import { announcedOptions } from "../../service/cluster/shared-options.js";
-import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { compressAtOnce } from "../../storage/commit-log/compressed-file.js";
-import type { SeededRandom } from "../seeded-random.js";
-import type { Simulation } from "../simulation.js";
-import type { CallEndpoint } from "./call-endpoint.js";
-import { SimulatedCalls, simulatedSegments, simulatedSnapshots } from "./calls.js";
-import { SimulatedCheckpoints } from "./checkpoints.js";
-import type { CrashMode, SimulatedDisk } from "./disk.js";
-import { SimulatedTransport, hostOf } from "./network.js";
-import type { SimulatedNetwork } from "./network.js";
-import { SimulatedProcess } from "./process.js";
+import { membershipLookMs, NodeCore } from "../../agent/node-core.ts";
+import type { NodeCoreParts, NodeLimits, NodeObserver } from "../../agent/node-core.ts";
+import { NodeDirectory } from "../../agent/node-directory.ts";
+import type { NodeOptions } from "../../agent/options/options.ts";
+import { replaceDamaged } from "../../agent/replacement.ts";
+import { WorkBudget } from "../../common/work-budget.ts";
+import { silentLogger } from "../../observability/logger.ts";
+import type { Logger } from "../../observability/logger.ts";
+import type { Member } from "../../raft/index.ts";
+import { announcedOptions } from "../../service/cluster/shared-options.ts";
+import { formatVersionMax } from "../../storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
+import { compressAtOnce } from "../../storage/commit-log/compressed-file.ts";
+import type { SeededRandom } from "../seeded-random.ts";
+import type { Simulation } from "../simulation.ts";
+import type { CallEndpoint } from "./call-endpoint.ts";
+import { SimulatedCalls, simulatedSegments, simulatedSnapshots } from "./calls.ts";
+import { SimulatedCheckpoints } from "./checkpoints.ts";
+import type { CrashMode, SimulatedDisk } from "./disk.ts";
+import { SimulatedTransport, hostOf } from "./network.ts";
+import type { SimulatedNetwork } from "./network.ts";
+import { SimulatedProcess } from "./process.ts";
 
 /** Changes the parts of a node at each of its starts, for example to give it a bucket. */
 export type AdjustParts = (parts: NodeCoreParts, node: SimulatedNode) => NodeCoreParts;

@@ -2,14 +2,14 @@
  * Carries an operation over the simulated network, for clients and for nodes. Request and answer go
  * through their gRPC messages, so they are copied and checked as on a real connection.
  */
-import type { NodeCore } from "../../agent/node-core.js";
-import { isLocal } from "../../common/api/operations.js";
-import type { In, Name, Operation, Out } from "../../common/api/operations.js";
-import { ProglogError } from "../../common/errors.js";
-import { everyLog } from "../../security/log-scope.js";
-import { bindings } from "../../wire/bindings.js";
-import { callerGone } from "./stream.js";
-import type { SimulatedStream } from "./stream.js";
+import type { NodeCore } from "../../agent/node-core.ts";
+import { isLocal } from "../../common/api/operations.ts";
+import type { In, Name, Operation, Out } from "../../common/api/operations.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { everyLog } from "../../security/log-scope.ts";
+import { bindings } from "../../wire/bindings.ts";
+import { callerGone } from "./stream.ts";
+import type { SimulatedStream } from "./stream.ts";
 
 interface OperationCall<N extends Name> {
   readonly name: N;

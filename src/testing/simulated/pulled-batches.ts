@@ -4,8 +4,8 @@
  */
 import { EventEmitter } from "node:events";
 
-import type { ConsumeBatchesCall } from "../../client/grpc/node-calls.js";
-import type { RecordBatch } from "../../common/record.js";
+import type { ConsumeBatchesCall } from "../../client/grpc/node-calls.ts";
+import type { RecordBatch } from "../../common/record.ts";
 
 export class PulledBatches extends EventEmitter implements ConsumeBatchesCall {
   readableEnded = false;

@@ -4,16 +4,16 @@
  */
 import { EventEmitter } from "node:events";
 
-import type { NodeCore } from "../../agent/node-core.js";
-import type { Clock } from "../../common/clock.js";
-import type { RecordBatch } from "../../common/record.js";
-import { LogService as methods } from "../../gen/log/v1/log.js";
-import { consumeBatches } from "../../rpc/log/consume-streams.js";
-import { everyLog } from "../../security/log-scope.js";
-import { recordsOf } from "../../service/log-sources.js";
-import { ReaderMemory } from "../../service/readers/reader-memory.js";
-import { Tails } from "../../service/records/tails.js";
-import { decodeConsumedBatch, encodeConsumedBatch } from "../../wire/log-codec.js";
+import type { NodeCore } from "../../agent/node-core.ts";
+import type { Clock } from "../../common/clock.ts";
+import type { RecordBatch } from "../../common/record.ts";
+import { LogService as methods } from "../../gen/log/v1/log.ts";
+import { consumeBatches } from "../../rpc/log/consume-streams.ts";
+import { everyLog } from "../../security/log-scope.ts";
+import { recordsOf } from "../../service/log-sources.ts";
+import { ReaderMemory } from "../../service/readers/reader-memory.ts";
+import { Tails } from "../../service/records/tails.ts";
+import { decodeConsumedBatch, encodeConsumedBatch } from "../../wire/log-codec.ts";
 
 type Handler = ReturnType<typeof consumeBatches>;
 

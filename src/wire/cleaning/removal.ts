@@ -3,11 +3,11 @@
  *
  * The gRPC client and the server both use these functions, each in one direction.
  */
-import { erasureStates } from "../../common/api/cleaning/removal.js";
-import type { Erasure, EraseRequest, ErasuresPage } from "../../common/api/cleaning/removal.js";
-import { ProglogError } from "../../common/errors.js";
-import type * as wire from "../../gen/log/v1/log.js";
-import { longFromWire, longToWire } from "../queues/queues.js";
+import { erasureStates } from "../../common/api/cleaning/removal.ts";
+import type { Erasure, EraseRequest, ErasuresPage } from "../../common/api/cleaning/removal.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type * as wire from "../../gen/log/v1/log.ts";
+import { longFromWire, longToWire } from "../queues/queues.ts";
 
 export function eraseToWire({ log, logId, key }: EraseRequest): wire.EraseRequest {
   return { log, logId, key: Buffer.from(key) };

@@ -2,21 +2,21 @@
  * Converts cursors and cursor changes to and from their gRPC messages, for clients and nodes. In
  * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
  */
-import { shareActions } from "../../common/api/log-description.js";
+import { shareActions } from "../../common/api/log-description.ts";
 import type {
   CursorDescription,
   CursorRequest,
   Share,
   ShareRequest,
-} from "../../common/api/log-description.js";
-import { ProglogError } from "../../common/errors.js";
+} from "../../common/api/log-description.ts";
+import { ProglogError } from "../../common/errors.ts";
 import type {
   ChangeCursorRequest,
   Cursor,
   ShareCursorRequest,
   ShareCursorResponse,
-} from "../../gen/log/v1/log.js";
-import { offsetFrom } from "../records.js";
+} from "../../gen/log/v1/log.ts";
+import { offsetFrom } from "../records.ts";
 
 export function cursorToWire(cursor: CursorDescription): Cursor {
   const { log, name, id, epoch, movedAt, group } = cursor;

@@ -2,14 +2,14 @@
  * Converts topics and consumer groups to and from their gRPC messages. A field that is null in a
  * description is missing in its message.
  */
-import { switchesOn } from "../../common/api/log-settings.js";
-import { groupStates } from "../../common/api/kafka/topics.js";
-import type * as api from "../../common/api/kafka/topics.js";
-import { ProglogError } from "../../common/errors.js";
-import type * as gen from "../../gen/log/v1/log.js";
-import { converted } from "../logs.js";
-import { longFromWire, longToWire, oneOf } from "../queues/queues.js";
-import { offsetFrom } from "../records.js";
+import { switchesOn } from "../../common/api/log-settings.ts";
+import { groupStates } from "../../common/api/kafka/topics.ts";
+import type * as api from "../../common/api/kafka/topics.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type * as gen from "../../gen/log/v1/log.ts";
+import { converted } from "../logs.ts";
+import { longFromWire, longToWire, oneOf } from "../queues/queues.ts";
+import { offsetFrom } from "../records.ts";
 
 /** The fields that are the same in a description and in its message. */
 function plainFields(topic: api.TopicDescription | gen.Topic) {

@@ -2,12 +2,12 @@
  * Converts pages of keys, and of a key's history, to and from their gRPC messages. The service
  * checks the ranges of the values.
  */
-import type { RecordPage } from "../../common/api/keys/pages.js";
-import type { In } from "../../common/api/operations.js";
-import { logRecordOf } from "../../common/record.js";
-import type * as gen from "../../gen/log/v1/log.js";
-import { longFromWire, longToWire } from "../queues/queues.js";
-import { recordFromWire, recordToWire } from "../records.js";
+import type { RecordPage } from "../../common/api/keys/pages.ts";
+import type { In } from "../../common/api/operations.ts";
+import { logRecordOf } from "../../common/record.ts";
+import type * as gen from "../../gen/log/v1/log.ts";
+import { longFromWire, longToWire } from "../queues/queues.ts";
+import { recordFromWire, recordToWire } from "../records.ts";
 
 function recordsToWire({ records }: RecordPage<unknown>): gen.Record[] {
   return records.map((record) => recordToWire(logRecordOf(record)));

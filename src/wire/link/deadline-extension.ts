@@ -5,8 +5,8 @@
  * A connection to a load balancer can have traffic even if the call's node hangs. So the call's own
  * bytes must make progress, or pings must show that data is queued in front of them.
  */
-import type { Clock } from "../../common/clock.js";
-import type { LinkWatch } from "./link-watch.js";
+import type { Clock } from "../../common/clock.ts";
+import type { LinkWatch } from "./link-watch.ts";
 
 /** What can be seen of a call that was sent. */
 export interface CallTraffic {

@@ -13,7 +13,7 @@ import type { Readable } from "node:stream";
 import { status } from "@grpc/grpc-js";
 import type { ChannelOptions, ClientDuplexStream } from "@grpc/grpc-js";
 
-import { transportOf } from "./client-internals.js";
+import { transportOf } from "./client-internals.ts";
 
 const prefixBytes = 5;
 

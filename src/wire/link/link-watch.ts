@@ -12,8 +12,8 @@
  *
  * Invariant: the window never shrinks, and grows only to what arrives in `backlogMsMax`.
  */
-import type { Clock, Timer } from "../../common/clock.js";
-import { dataBytesMin } from "../../common/idle-timeout.js";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { dataBytesMin } from "../../common/idle-timeout.ts";
 
 /** The counters of a socket. */
 export interface Traffic {

@@ -6,9 +6,9 @@
  */
 import type { Http2Session } from "node:http2";
 
-import type { Clock } from "../../common/clock.js";
-import { LinkWatch } from "./link-watch.js";
-import type { Link, LinkRules, Traffic } from "./link-watch.js";
+import type { Clock } from "../../common/clock.ts";
+import { LinkWatch } from "./link-watch.ts";
+import type { Link, LinkRules, Traffic } from "./link-watch.ts";
 
 interface Handle {
   /** With TLS: the handle of the TCP socket. */

@@ -11,9 +11,9 @@
  */
 import { status } from "@grpc/grpc-js";
 
-import { statusOfPage, unprocessedText } from "../call-errors.js";
-import { keepProcessFor } from "./client-internals.js";
-import type { StreamInterceptor, Transport } from "./client-internals.js";
+import { statusOfPage, unprocessedText } from "../call-errors.ts";
+import { keepProcessFor } from "./client-internals.ts";
+import type { StreamInterceptor, Transport } from "./client-internals.ts";
 
 /** What is known of the other side of the connections to one address. */
 export interface Peer {

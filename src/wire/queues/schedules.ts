@@ -2,10 +2,10 @@
  * Converts the calls about schedules to and from their gRPC messages. The service checks the
  * rules and the ranges of the values.
  */
-import type * as api from "../../common/api/queues/schedules.js";
-import { ProglogError } from "../../common/errors.js";
-import type * as gen from "../../gen/log/v1/log.js";
-import { longFromWire, longToWire } from "./queues.js";
+import type * as api from "../../common/api/queues/schedules.ts";
+import { ProglogError } from "../../common/errors.ts";
+import type * as gen from "../../gen/log/v1/log.ts";
+import { longFromWire, longToWire } from "./queues.ts";
 
 export function putToWire(request: api.PutScheduleRequest): gen.PutScheduleRequest {
   const { value, json = false, headers = {}, everyMs } = request;

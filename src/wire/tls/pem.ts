@@ -4,7 +4,7 @@
  *
  * Nothing here checks the content of a block.
  */
-import { fillerPattern, pemTextIn } from "../../common/text/secret-text.js";
+import { fillerPattern, pemTextIn } from "../../common/text/secret-text.ts";
 
 /** What stands between a BEGIN line and its END line. */
 export interface PemBlock {

@@ -12,17 +12,17 @@ import { readFileSync, statSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import type { SecureContextOptions } from "node:tls";
 
-import { isNodeCertificate, nodeDnsName } from "../../common/caller.js";
-import type { Clock } from "../../common/clock.js";
-import { ownerAdvice } from "../../common/denied-file.js";
-import { invalid, ProglogError } from "../../common/errors.js";
-import { decodeText } from "../../common/text/decode.js";
-import { isPemBody, isPemText, isPlainPath } from "../../common/text/secret-text.js";
-import { endMsOf, pathOf } from "./certificate-path.js";
-import { refusalOf } from "../handshake.js";
-import type { TlsSide } from "../handshake.js";
-import { isEncrypted, pemBlocks } from "./pem.js";
-import type { PemBlock } from "./pem.js";
+import { isNodeCertificate, nodeDnsName } from "../../common/caller.ts";
+import type { Clock } from "../../common/clock.ts";
+import { ownerAdvice } from "../../common/denied-file.ts";
+import { invalid, ProglogError } from "../../common/errors.ts";
+import { decodeText } from "../../common/text/decode.ts";
+import { isPemBody, isPemText, isPlainPath } from "../../common/text/secret-text.ts";
+import { endMsOf, pathOf } from "./certificate-path.ts";
+import { refusalOf } from "../handshake.ts";
+import type { TlsSide } from "../handshake.ts";
+import { isEncrypted, pemBlocks } from "./pem.ts";
+import type { PemBlock } from "./pem.ts";
 
 /** Paths of PEM files, or the PEM text itself. */
 export interface TlsSources {

@@ -11,13 +11,13 @@
 import type { Server, Socket } from "node:net";
 import type { Server as TlsServer, TLSSocket } from "node:tls";
 
-import { plainCaller } from "../../common/caller.js";
-import type { Caller } from "../../common/caller.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import { LogThrottle } from "../../common/log-throttle.js";
-import { callerFrom, handshakeFault, handshakeServer } from "../handshake.js";
-import type { TlsSide } from "../handshake.js";
-import type { TlsFiles } from "./tls-files.js";
+import { plainCaller } from "../../common/caller.ts";
+import type { Caller } from "../../common/caller.ts";
+import type { Clock, Timer } from "../../common/clock.ts";
+import { LogThrottle } from "../../common/log-throttle.ts";
+import { callerFrom, handshakeFault, handshakeServer } from "../handshake.ts";
+import type { TlsSide } from "../handshake.ts";
+import type { TlsFiles } from "./tls-files.ts";
 
 export interface TlsListenerSettings {
   /** If undefined, the port speaks only plain text. */

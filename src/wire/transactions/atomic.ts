@@ -2,25 +2,25 @@
  * Converts an atomic append and its answer to the messages of `log.v1`, and back.
  * Records stay encoded. The leader checks them.
  */
-import { atomicCallsMax, checkPartList, inPart } from "../../common/api/transactions/atomic.js";
+import { atomicCallsMax, checkPartList, inPart } from "../../common/api/transactions/atomic.ts";
 import type {
   AtomicAnswer,
   AtomicCalls,
   AtomicReceipt,
   AtomicRequest,
   RequestPart,
-} from "../../common/api/transactions/atomic.js";
-import { ProglogError } from "../../common/errors.js";
+} from "../../common/api/transactions/atomic.ts";
+import { ProglogError } from "../../common/errors.ts";
 import type {
   AtomicPart,
   ProduceAtomicRequest,
   ProduceAtomicResponse,
   ProduceAtomicsRequest,
   ProduceAtomicsResponse,
-} from "../../gen/log/v1/log.js";
-import { fromProduceError, takenToText } from "../described-error.js";
-import { conditionFromWire, conditionToWire, longFromWire, longToWire } from "../queues/queues.js";
-import { offsetFrom } from "../records.js";
+} from "../../gen/log/v1/log.ts";
+import { fromProduceError, takenToText } from "../described-error.ts";
+import { conditionFromWire, conditionToWire, longFromWire, longToWire } from "../queues/queues.ts";
+import { offsetFrom } from "../records.ts";
 
 export function requestToWire(request: AtomicRequest): ProduceAtomicRequest {
   const { parts, producerId, idempotencyKey, cursor, job, timeoutMs = 0 } = request;

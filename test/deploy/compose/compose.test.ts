@@ -9,19 +9,19 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 
-import { present } from "../../../src/common/assert.js";
-import { ask, clusterStatus, post, produce, readAll } from "../../support/cluster/http-client.js";
-import type { Status } from "../../support/cluster/http-client.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
-import { Engine, whyNoEngine } from "./engine.js";
-import { buildImage, composeImage } from "./images.js";
-import { Project } from "./project.js";
-import type { Container } from "./project.js";
-import { Tunnel, dial } from "./tunnel.js";
+import { present } from "../../../src/common/assert.ts";
+import { ask, clusterStatus, post, produce, readAll } from "../../support/cluster/http-client.ts";
+import type { Status } from "../../support/cluster/http-client.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
+import { Engine, whyNoEngine } from "./engine.ts";
+import { buildImage, composeImage } from "./images.ts";
+import { Project } from "./project.ts";
+import type { Container } from "./project.ts";
+import { Tunnel, dial } from "./tunnel.ts";
 
 const repository = join(import.meta.dirname, "../../..");
 
@@ -226,7 +226,7 @@ describe("the image", () => {
       ].sort(),
     );
     expect(modules).toContain("level");
-    for (const tool of ["typescript", "vitest", "eslint", "tsx"])
+    for (const tool of ["typescript", "vitest", "eslint", "esbuild"])
       expect(modules).not.toContain(tool);
   });
 

@@ -15,8 +15,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 
-import { endOf } from "../hosts/namespace.js";
-import type { RelayOrder } from "../hosts/relay.js";
+import { endOf } from "../hosts/namespace.ts";
+import type { RelayOrder } from "../hosts/relay.ts";
 
 /**
  * Where distributions install the tools. Another `docker` in the path may belong to another engine.
@@ -163,8 +163,7 @@ export class Engine {
 /** @param pid A process in the engine's network. */
 function startRelay(pid: string): ChildProcess {
   const program = join(import.meta.dirname, "..", "hosts", "relay.ts");
-  const node = [process.execPath, "--import", import.meta.resolve("tsx"), program];
-  return spawn("nsenter", [`--net=/proc/${pid}/ns/net`, "--", ...node], {
+  return spawn("nsenter", [`--net=/proc/${pid}/ns/net`, "--", process.execPath, program], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
 }

@@ -2,9 +2,9 @@
  * One compose project on a test's engine: runs docker-compose as a person types it, and inspects
  * the containers.
  */
-import { until } from "../../support/cluster/poll.js";
-import { tell } from "./engine.js";
-import type { Engine } from "./engine.js";
+import { until } from "../../support/cluster/poll.ts";
+import { tell } from "./engine.ts";
+import type { Engine } from "./engine.ts";
 
 export interface Container {
   readonly id: string;

@@ -7,7 +7,7 @@ import { connect, createServer } from "node:net";
 import type { AddressInfo, Server, Socket } from "node:net";
 import { connect as connectWithTls } from "node:tls";
 
-import type { TlsParts } from "../../support/security/certificates.js";
+import type { TlsParts } from "../../support/security/certificates.ts";
 
 export class Tunnel {
   readonly #server: Server;

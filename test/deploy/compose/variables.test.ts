@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
 
-import { environmentNameOf, optionKeys } from "../../../src/agent/options/options.js";
-import { skipWithout } from "../../support/needs.js";
+import { environmentNameOf, optionKeys } from "../../../src/agent/options/options.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 type Variables = Readonly<Record<string, string | null>>;
 

@@ -7,13 +7,13 @@ import { join } from "node:path";
 
 import { expect } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, produce, readAll } from "../../support/cluster/http-client.js";
-import { handOver } from "../../support/cluster/members.js";
-import { report } from "../../support/cluster/poll.js";
-import { Workload } from "../../support/cluster/workload.js";
-import { faketimeLibrary, hostTest } from "./requirements.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, produce, readAll } from "../../support/cluster/http-client.ts";
+import { handOver } from "../../support/cluster/members.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { Workload } from "../../support/cluster/workload.ts";
+import { faketimeLibrary, hostTest } from "./requirements.ts";
 
 /** Maximum time between a write and the check of its timestamp, on a busy machine. */
 const slackMs = 60_000;

@@ -7,10 +7,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { LoopDisk } from "./loop-disk.js";
-import { Namespace, run } from "./namespace.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { LoopDisk } from "./loop-disk.ts";
+import { Namespace, run } from "./namespace.ts";
 
 const mebibyte = 1024 * 1024;
 

@@ -9,13 +9,13 @@ import { performance } from "node:perf_hooks";
 
 import { describe, expect } from "vitest";
 
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { produce } from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { Workload } from "../../support/cluster/workload.js";
-import { complaints, DiskCluster } from "./disk-cluster.js";
-import { hostTest } from "./requirements.js";
-import { Tracer } from "./tracer.js";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { produce } from "../../support/cluster/http-client.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { Workload } from "../../support/cluster/workload.ts";
+import { complaints, DiskCluster } from "./disk-cluster.ts";
+import { hostTest } from "./requirements.ts";
+import { Tracer } from "./tracer.ts";
 
 /**
  * With these sizes, a commit log file fills up and a checkpoint is taken every few dozen records of

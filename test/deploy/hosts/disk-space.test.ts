@@ -8,13 +8,13 @@ import { performance } from "node:perf_hooks";
 
 import { describe, expect } from "vitest";
 
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce } from "../../support/cluster/http-client.js";
-import { handOver } from "../../support/cluster/members.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { anyOf, heldBy, Workload } from "../../support/cluster/workload.js";
-import { complaints, DiskCluster } from "./disk-cluster.js";
-import { hostTest } from "./requirements.js";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce } from "../../support/cluster/http-client.ts";
+import { handOver } from "../../support/cluster/members.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { anyOf, heldBy, Workload } from "../../support/cluster/workload.ts";
+import { complaints, DiskCluster } from "./disk-cluster.ts";
+import { hostTest } from "./requirements.ts";
 
 const mebibyte = 1024 * 1024;
 

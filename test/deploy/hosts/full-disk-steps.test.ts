@@ -4,11 +4,11 @@ import { join } from "node:path";
 
 import { expect } from "vitest";
 
-import { ask, problemOf } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { DiskCluster } from "./disk-cluster.js";
-import { run } from "./namespace.js";
-import { hostTest } from "./requirements.js";
+import { ask, problemOf } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { DiskCluster } from "./disk-cluster.ts";
+import { run } from "./namespace.ts";
+import { hostTest } from "./requirements.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const page = readFileSync(join(root, "docs/operate/storage.md"), "utf8");

@@ -8,10 +8,10 @@ import { join } from "node:path";
 
 import { afterAll, afterEach, expect } from "vitest";
 
-import { Run } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { Namespace } from "./namespace.js";
-import { hostTest } from "./requirements.js";
+import { Run } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { Namespace } from "./namespace.ts";
+import { hostTest } from "./requirements.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const addresses = ["fd00:7::1", "fd00:7::2", "fd00:7::3"];

@@ -9,9 +9,9 @@ import { statfs, truncate, writeFile } from "node:fs/promises";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 
-import { until } from "../../support/cluster/poll.js";
-import { run } from "./namespace.js";
-import type { Namespace } from "./namespace.js";
+import { until } from "../../support/cluster/poll.ts";
+import { run } from "./namespace.ts";
+import type { Namespace } from "./namespace.ts";
 
 export interface LoopDiskOptions {
   /** The directory of the image and the mount point. */

@@ -8,13 +8,13 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, expect } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
-import { PeerNetwork } from "./peer-network.js";
-import { hostTest } from "./requirements.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy, Workload } from "../../support/cluster/workload.ts";
+import { PeerNetwork } from "./peer-network.ts";
+import { hostTest } from "./requirements.ts";
 
 const hostCount = 5;
 const everyone = [0, 1, 2, 3, 4];

@@ -12,8 +12,8 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { join } from "node:path";
 
-import { endOf, Namespace } from "./namespace.js";
-import type { RelayOrder } from "./relay.js";
+import { endOf, Namespace } from "./namespace.ts";
+import type { RelayOrder } from "./relay.ts";
 
 const httpPort = 5000;
 const rpcPort = 8400;
@@ -184,9 +184,6 @@ function startRelay(hub: Namespace): ChildProcess {
   const [command, ...words] = [
     ...hub.enter,
     process.execPath,
-    "--import",
-    // Entering a namespace can change the directory from which a bare module name is resolved.
-    import.meta.resolve("tsx"),
     join(import.meta.dirname, "relay.ts"),
   ];
   return spawn(command, words, { stdio: ["ignore", "inherit", "inherit", "ipc"] });

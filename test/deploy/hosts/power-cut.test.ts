@@ -10,11 +10,11 @@ import { performance } from "node:perf_hooks";
 
 import { expect } from "vitest";
 
-import { handOver } from "../../support/cluster/members.js";
-import { briefly, report } from "../../support/cluster/poll.js";
-import { anyOf, Workload } from "../../support/cluster/workload.js";
-import { DiskCluster } from "./disk-cluster.js";
-import { hostTest } from "./requirements.js";
+import { handOver } from "../../support/cluster/members.ts";
+import { briefly, report } from "../../support/cluster/poll.ts";
+import { anyOf, Workload } from "../../support/cluster/workload.ts";
+import { DiskCluster } from "./disk-cluster.ts";
+import { hostTest } from "./requirements.ts";
 
 const rounds = Number(process.env["PROGLOG_POWER_ROUNDS"] ?? 3);
 const testTimeoutMs = 180_000 + rounds * 90_000;

@@ -7,11 +7,11 @@ import { join } from "node:path";
 
 import { expect } from "vitest";
 
-import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
-import { produce, readAll } from "../../support/cluster/http-client.js";
-import { portOf } from "../../support/cluster/members.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { hostTest } from "./requirements.js";
+import { NodeProcess, TestCluster } from "../../support/cluster/harness.ts";
+import { produce, readAll } from "../../support/cluster/http-client.ts";
+import { portOf } from "../../support/cluster/members.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { hostTest } from "./requirements.ts";
 
 /** Without older entries in the Raft log, an older checkpoint can't hide a loss. */
 const flags = [

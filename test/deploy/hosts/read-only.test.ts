@@ -7,9 +7,9 @@ import { join } from "node:path";
 
 import { afterAll, expect } from "vitest";
 
-import { startNode } from "../../../src/index.js";
-import { Namespace, run } from "./namespace.js";
-import { hostTest } from "./requirements.js";
+import { startNode } from "../../../src/index.ts";
+import { Namespace, run } from "./namespace.ts";
+import { hostTest } from "./requirements.ts";
 
 const bin = join(import.meta.dirname, "../../../bin");
 const directory = mkdtempSync(join(tmpdir(), "proglog-read-only-"));

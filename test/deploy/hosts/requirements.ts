@@ -8,8 +8,8 @@ import { delimiter, join } from "node:path";
 
 import { test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { run } from "./namespace.js";
+import { skipWithout } from "../../support/needs.ts";
+import { run } from "./namespace.ts";
 
 /** Capabilities that a host may or may not have. */
 export type Need = "network" | "mount" | "strace" | "faketime";

@@ -8,8 +8,8 @@ import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
-import { until } from "../../support/cluster/poll.js";
-import { endOf } from "./namespace.js";
+import { until } from "../../support/cluster/poll.ts";
+import { endOf } from "./namespace.ts";
 
 export class Tracer {
   readonly #pid: number;

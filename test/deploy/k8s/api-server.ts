@@ -14,9 +14,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { programPath, run } from "./programs.js";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { programPath, run } from "./programs.ts";
 
 /** How an administrator reaches the server. */
 export interface Access {

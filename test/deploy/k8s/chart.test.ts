@@ -7,13 +7,13 @@ import { join } from "node:path";
 
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
-import { environmentNameOf, optionKeys, parseOption } from "../../../src/agent/options/options.js";
-import { hostRefusal } from "../../../src/http/request/allowed-hosts.js";
-import { read } from "../../repo/tidy/tree.js";
-import { skipWithout } from "../../support/needs.js";
-import { alertRules } from "../monitoring/alerts.js";
-import { chartDirectory, helm, open, render, valueFlags } from "./helm.js";
-import { allOf, oneOf, selects, statefulSetOf } from "./manifests.js";
+import { environmentNameOf, optionKeys, parseOption } from "../../../src/agent/options/options.ts";
+import { hostRefusal } from "../../../src/http/request/allowed-hosts.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { alertRules } from "../monitoring/alerts.ts";
+import { chartDirectory, helm, open, render, valueFlags } from "./helm.ts";
+import { allOf, oneOf, selects, statefulSetOf } from "./manifests.ts";
 import type {
   BudgetSpec,
   CertificateSpec,
@@ -22,9 +22,9 @@ import type {
   PodTemplate,
   Selector,
   ServiceSpec,
-} from "./manifests.js";
-import { Namespace } from "./namespace.js";
-import { whyNoHelm, whyNoKubernetes } from "./programs.js";
+} from "./manifests.ts";
+import { Namespace } from "./namespace.ts";
+import { whyNoHelm, whyNoKubernetes } from "./programs.ts";
 
 interface PolicySpec {
   readonly podSelector: Selector;

@@ -6,17 +6,17 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { ask, clusterStatus } from "../../support/cluster/http-client.js";
-import type { Status } from "../../support/cluster/http-client.js";
-import { briefly, report, until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { whyNoEngine } from "../compose/engine.js";
-import { Load } from "./load.js";
-import { setName } from "./namespace.js";
-import type { Namespace } from "./namespace.js";
-import type { Pod } from "./pod.js";
-import { whyNoKubernetes } from "./programs.js";
-import { Release, zones } from "./release.js";
+import { ask, clusterStatus } from "../../support/cluster/http-client.ts";
+import type { Status } from "../../support/cluster/http-client.ts";
+import { briefly, report, until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { whyNoEngine } from "../compose/engine.ts";
+import { Load } from "./load.ts";
+import { setName } from "./namespace.ts";
+import type { Namespace } from "./namespace.ts";
+import type { Pod } from "./pod.ts";
+import { whyNoKubernetes } from "./programs.ts";
+import { Release, zones } from "./release.ts";
 
 const reason = whyNoEngine() ?? whyNoKubernetes();
 beforeEach((context) => {

@@ -5,11 +5,11 @@ import { join } from "node:path";
 
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { chartDirectory, render } from "./helm.js";
-import { allOf } from "./manifests.js";
-import type { Manifest, PodSpec, PodTemplate } from "./manifests.js";
-import { whyNoHelm } from "./programs.js";
+import { skipWithout } from "../../support/needs.ts";
+import { chartDirectory, render } from "./helm.ts";
+import { allOf } from "./manifests.ts";
+import type { Manifest, PodSpec, PodTemplate } from "./manifests.ts";
+import { whyNoHelm } from "./programs.ts";
 
 beforeEach((context) => {
   skipWithout(context, "helm", whyNoHelm());

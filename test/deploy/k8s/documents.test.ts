@@ -8,12 +8,12 @@ import { join } from "node:path";
 
 import { beforeEach, expect, test } from "vitest";
 
-import { filesUnder, read } from "../../repo/tidy/tree.js";
-import { skipWithout } from "../../support/needs.js";
-import { EmptyRelease } from "./empty-release.js";
-import { repository } from "./helm.js";
-import type { PodSpec } from "./manifests.js";
-import { whyNoKubernetes } from "./programs.js";
+import { filesUnder, read } from "../../repo/tidy/tree.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { EmptyRelease } from "./empty-release.ts";
+import { repository } from "./helm.ts";
+import type { PodSpec } from "./manifests.ts";
+import { whyNoKubernetes } from "./programs.ts";
 
 beforeEach((context) => {
   skipWithout(context, "kubernetes", whyNoKubernetes());

@@ -1,11 +1,11 @@
 /** A release on the shared API server, in whose pods nothing runs. It ends with the test. */
 import { onTestFinished } from "vitest";
 
-import { until } from "../../support/cluster/poll.js";
-import { Kubelet, isReportedReady } from "./kubelet.js";
-import type { RunningPod } from "./kubelet.js";
-import type { StoredPod } from "./manifests.js";
-import { Namespace, setName } from "./namespace.js";
+import { until } from "../../support/cluster/poll.ts";
+import { Kubelet, isReportedReady } from "./kubelet.ts";
+import type { RunningPod } from "./kubelet.ts";
+import type { StoredPod } from "./manifests.ts";
+import { Namespace, setName } from "./namespace.ts";
 
 export class EmptyRelease {
   readonly namespace: Namespace;

@@ -16,10 +16,10 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { until } from "../../support/cluster/poll.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { chartDirectory } from "./helm.js";
+import { until } from "../../support/cluster/poll.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { chartDirectory } from "./helm.ts";
 
 const program = join(chartDirectory, "files", "formation.mjs");
 const resolver = join(import.meta.dirname, "resolver.mjs");

@@ -3,9 +3,9 @@ import { join } from "node:path";
 
 import { parseAllDocuments } from "yaml";
 
-import type { Manifest } from "./manifests.js";
-import { run } from "./programs.js";
-import type { Result } from "./programs.js";
+import type { Manifest } from "./manifests.ts";
+import { run } from "./programs.ts";
+import type { Result } from "./programs.ts";
 
 export const repository = join(import.meta.dirname, "../../..");
 export const chartDirectory = join(repository, "deploy", "helm", "proglog");

@@ -4,10 +4,10 @@
  *
  * The real controllers decide which pods there are. What runs a pod is up to the caller.
  */
-import { briefly } from "../../support/cluster/poll.js";
-import { ApiError } from "./api-server.js";
-import type { StoredPod } from "./manifests.js";
-import type { Namespace } from "./namespace.js";
+import { briefly } from "../../support/cluster/poll.ts";
+import { ApiError } from "./api-server.ts";
+import type { StoredPod } from "./manifests.ts";
+import type { Namespace } from "./namespace.ts";
 
 export interface RunningPod {
   readonly phase: string;

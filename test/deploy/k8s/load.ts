@@ -9,8 +9,8 @@ import { performance } from "node:perf_hooks";
 
 import { expect } from "vitest";
 
-import { produce, readAll } from "../../support/cluster/http-client.js";
-import { briefly, givingWayMs, until } from "../../support/cluster/poll.js";
+import { produce, readAll } from "../../support/cluster/http-client.ts";
+import { briefly, givingWayMs, until } from "../../support/cluster/poll.ts";
 
 const restMs = 100;
 

@@ -7,13 +7,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { until } from "../../support/cluster/poll.js";
-import { callApi, writeConfig } from "./api-server.js";
-import type { Access } from "./api-server.js";
-import { chartDirectory, open, valueFlags } from "./helm.js";
-import type { StatefulSetSpec, StatefulSetStatus, Stored } from "./manifests.js";
-import { run } from "./programs.js";
-import { starterVariable } from "./setup.js";
+import { until } from "../../support/cluster/poll.ts";
+import { callApi, writeConfig } from "./api-server.ts";
+import type { Access } from "./api-server.ts";
+import { chartDirectory, open, valueFlags } from "./helm.ts";
+import type { StatefulSetSpec, StatefulSetStatus, Stored } from "./manifests.ts";
+import { run } from "./programs.ts";
+import { starterVariable } from "./setup.ts";
 
 export const setName = "log-proglog";
 

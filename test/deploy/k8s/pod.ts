@@ -11,10 +11,10 @@
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 
-import { ask } from "../../support/cluster/http-client.js";
-import type { Engine } from "../compose/engine.js";
-import type { RunningPod } from "./kubelet.js";
-import type { Container, PodSpec, PodTemplate, Probe } from "./manifests.js";
+import { ask } from "../../support/cluster/http-client.ts";
+import type { Engine } from "../compose/engine.ts";
+import type { RunningPod } from "./kubelet.ts";
+import type { Container, PodSpec, PodTemplate, Probe } from "./manifests.ts";
 
 /** The contents of Secrets, by name and key. A pod gets what is there when it starts. */
 export type Secrets = Readonly<Record<string, Readonly<Record<string, string>>>>;

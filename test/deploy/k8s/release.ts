@@ -6,16 +6,16 @@
 import { chmodSync, chownSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import type { TlsParts } from "../../support/security/certificates.js";
-import { Engine } from "../compose/engine.js";
-import { buildImage } from "../compose/images.js";
-import { Tunnel, dial } from "../compose/tunnel.js";
-import { Kubelet } from "./kubelet.js";
-import { selects } from "./manifests.js";
-import type { ServiceSpec, StoredPod, Volume } from "./manifests.js";
-import { Namespace, setName } from "./namespace.js";
-import { Pod, secretValue } from "./pod.js";
-import type { Secrets } from "./pod.js";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { Engine } from "../compose/engine.ts";
+import { buildImage } from "../compose/images.ts";
+import { Tunnel, dial } from "../compose/tunnel.ts";
+import { Kubelet } from "./kubelet.ts";
+import { selects } from "./manifests.ts";
+import type { ServiceSpec, StoredPod, Volume } from "./manifests.ts";
+import { Namespace, setName } from "./namespace.ts";
+import { Pod, secretValue } from "./pod.ts";
+import type { Secrets } from "./pod.ts";
 
 const network = "cluster";
 

@@ -4,18 +4,18 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { whyNoEngine } from "../compose/engine.js";
-import { Load } from "./load.js";
-import { setName } from "./namespace.js";
-import type { Namespace } from "./namespace.js";
-import type { Pod } from "./pod.js";
-import { whyNoKubernetes } from "./programs.js";
-import { Release } from "./release.js";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { whyNoEngine } from "../compose/engine.ts";
+import { Load } from "./load.ts";
+import { setName } from "./namespace.ts";
+import type { Namespace } from "./namespace.ts";
+import type { Pod } from "./pod.ts";
+import { whyNoKubernetes } from "./programs.ts";
+import { Release } from "./release.ts";
 
 const reason = whyNoEngine() ?? whyNoKubernetes();
 beforeEach((context) => {

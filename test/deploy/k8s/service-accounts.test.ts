@@ -1,10 +1,10 @@
 /** The guide's steps for the tokens of service accounts, against a real API server. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { passBy, sectionOf } from "../../support/security/guide.js";
-import { Namespace } from "./namespace.js";
-import { whyNoKubernetes } from "./programs.js";
+import { skipWithout } from "../../support/needs.ts";
+import { passBy, sectionOf } from "../../support/security/guide.ts";
+import { Namespace } from "./namespace.ts";
+import { whyNoKubernetes } from "./programs.ts";
 
 test("a service account gets its right by its namespace", async (context) => {
   skipWithout(context, "kubernetes", whyNoKubernetes());

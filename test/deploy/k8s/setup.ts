@@ -6,8 +6,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 
-import { ApiServer } from "./api-server.js";
-import type { Access } from "./api-server.js";
+import { ApiServer } from "./api-server.ts";
+import type { Access } from "./api-server.ts";
 
 /** The variable with the URL that answers with the `Access` to the API server, once that runs. */
 export const starterVariable = "API_SERVER_STARTER";

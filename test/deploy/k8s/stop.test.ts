@@ -9,8 +9,8 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { chartDirectory } from "./helm.js";
-import { run } from "./programs.js";
+import { chartDirectory } from "./helm.ts";
+import { run } from "./programs.ts";
 
 const program = join(chartDirectory, "files", "stop.mjs");
 const resolver = join(import.meta.dirname, "resolver.mjs");

@@ -7,13 +7,13 @@ import { join } from "node:path";
 
 import { beforeEach, describe, expect, test } from "vitest";
 
-import { until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { EmptyRelease } from "./empty-release.js";
-import { chartDirectory, open, valueFlags } from "./helm.js";
-import type { StoredPod } from "./manifests.js";
-import { setName } from "./namespace.js";
-import { whyNoKubernetes } from "./programs.js";
+import { until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { EmptyRelease } from "./empty-release.ts";
+import { chartDirectory, open, valueFlags } from "./helm.ts";
+import type { StoredPod } from "./manifests.ts";
+import { setName } from "./namespace.ts";
+import { whyNoKubernetes } from "./programs.ts";
 
 beforeEach((context) => {
   skipWithout(context, "kubernetes", whyNoKubernetes());

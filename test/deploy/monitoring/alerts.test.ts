@@ -8,9 +8,9 @@ import { join } from "node:path";
 
 import { beforeEach, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { alertRules, rulesPath } from "./alerts.js";
-import { promtool, whyNoPrometheus } from "./promtool.js";
+import { skipWithout } from "../../support/needs.ts";
+import { alertRules, rulesPath } from "./alerts.ts";
+import { promtool, whyNoPrometheus } from "./promtool.ts";
 
 /** The situation lasts this long. Every alert must have fired by then. */
 const minutes = 90;

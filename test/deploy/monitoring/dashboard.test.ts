@@ -5,10 +5,10 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { jobStates } from "../../../src/common/api/queues/queues.js";
-import { read } from "../../repo/tidy/tree.js";
-import { skipWithout } from "../../support/needs.js";
-import { promtool, whyNoPrometheus } from "./promtool.js";
+import { jobStates } from "../../../src/common/api/queues/queues.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { promtool, whyNoPrometheus } from "./promtool.ts";
 
 interface Dashboard {
   readonly templating: {

@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { alertRules } from "./alerts.js";
-import { promtool, whyNoPrometheus } from "./promtool.js";
+import { skipWithout } from "../../support/needs.ts";
+import { alertRules } from "./alerts.ts";
+import { promtool, whyNoPrometheus } from "./promtool.ts";
 
 interface Disk {
   /** The free gigabytes after this many hours. */

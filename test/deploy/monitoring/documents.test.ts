@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { read } from "../../repo/tidy/tree.js";
-import { skipWithout } from "../../support/needs.js";
-import { promtool, whyNoPrometheus } from "./promtool.js";
+import { read } from "../../repo/tidy/tree.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { promtool, whyNoPrometheus } from "./promtool.ts";
 
 test("promtool accepts the configuration, with and without the lines for TLS", (context) => {
   skipWithout(context, "prometheus", whyNoPrometheus());

@@ -16,10 +16,10 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { root } from "../../repo/tidy/tree.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { Wine, wineLack } from "./wine.js";
+import { root } from "../../repo/tidy/tree.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { Wine, wineLack } from "./wine.ts";
 
 const noRegistry = /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/;
 const sources = [

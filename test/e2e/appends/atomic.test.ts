@@ -6,17 +6,17 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { realParts } from "../../../src/client/client.js";
-import { resolveClientOptions } from "../../../src/client/grpc/options.js";
-import { Client } from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { refusedWith } from "../../support/refused.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { realParts } from "../../../src/client/client.ts";
+import { resolveClientOptions } from "../../../src/client/grpc/options.ts";
+import { Client } from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { refusedWith } from "../../support/refused.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
 
 const shop = { name: "shop", right: "write", token: "shop-token-for-tests", logs: ["shop-*"] };
 let cluster: TestCluster;

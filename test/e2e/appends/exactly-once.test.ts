@@ -12,21 +12,21 @@
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { check } from "../../simulation/history/check.js";
-import type { FinalLog } from "../../simulation/history/history.js";
-import { Chance } from "../../simulation/history/random.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, produce } from "../../support/cluster/http-client.js";
-import { handOver } from "../../support/cluster/members.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy } from "../../support/cluster/workload.js";
-import { ProxiedNode } from "./exactly-once/proxies.js";
-import { chosenOf, expectRepeats } from "./exactly-once/repeats.js";
-import { CopiesWorkload } from "./exactly-once/workload.js";
-import type { SettledAppend } from "./exactly-once/workload.js";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { check } from "../../simulation/history/check.ts";
+import type { FinalLog } from "../../simulation/history/history.ts";
+import { Chance } from "../../simulation/history/random.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, produce } from "../../support/cluster/http-client.ts";
+import { handOver } from "../../support/cluster/members.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy } from "../../support/cluster/workload.ts";
+import { ProxiedNode } from "./exactly-once/proxies.ts";
+import { chosenOf, expectRepeats } from "./exactly-once/repeats.ts";
+import { CopiesWorkload } from "./exactly-once/workload.ts";
+import type { SettledAppend } from "./exactly-once/workload.ts";
 
 const killCount = Number(process.env["PROGLOG_EXACTLY_ONCE_KILLS"] ?? 4);
 const seed = Math.floor(Math.random() * 1_000_000);

@@ -7,15 +7,15 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { expectProblem } from "../../support/cluster/error-table.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, produce, readAll } from "../../support/cluster/http-client.js";
-import type { Answer, AskOptions } from "../../support/cluster/http-client.js";
-import { handOver } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { expectProblem } from "../../support/cluster/error-table.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, produce, readAll } from "../../support/cluster/http-client.ts";
+import type { Answer, AskOptions } from "../../support/cluster/http-client.ts";
+import { handOver } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 /** Small enough that a few megabytes push all earlier entries out of a Raft log. */
 const tinyFlags = [

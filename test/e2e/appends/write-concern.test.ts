@@ -1,14 +1,14 @@
 /** Write concern on real processes: which writes wait, for what, and which don't. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { Client } from "../../../src/client/client.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { ownProto, StubClient } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 let cluster: TestCluster;
 showLogsOnFailure(() => cluster);

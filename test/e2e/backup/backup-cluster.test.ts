@@ -10,18 +10,18 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { backup } from "../../../src/cli/proglog/backup/backup.js";
-import { Client } from "../../../src/client/client.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { startNode } from "../../../src/index.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { TestAuthority } from "../../support/security/certificates.js";
+import { backup } from "../../../src/cli/proglog/backup/backup.ts";
+import { Client } from "../../../src/client/client.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import { startNode } from "../../../src/index.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const flags = ["--max-record-bytes", "256KiB", "--segment-bytes", "1MiB"];

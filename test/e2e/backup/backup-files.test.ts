@@ -9,13 +9,13 @@ import { text } from "node:stream/consumers";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-location.js";
-import { systemRandom } from "../../../src/common/system.js";
-import { startNode } from "../../../src/index.js";
-import type { EmbeddedNode } from "../../../src/index.js";
-import { BackupWriter } from "../../../src/storage/backup-file.js";
-import { until } from "../../support/cluster/poll.js";
-import { cleanEnvironment } from "../../support/environment.js";
+import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-location.ts";
+import { systemRandom } from "../../../src/common/system.ts";
+import { startNode } from "../../../src/index.ts";
+import type { EmbeddedNode } from "../../../src/index.ts";
+import { BackupWriter } from "../../../src/storage/backup-file.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 const bin = join(import.meta.dirname, "../../../bin");
 let node: EmbeddedNode;

@@ -8,25 +8,25 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-location.js";
-import { backup } from "../../../src/cli/proglog/backup/backup.js";
-import type { BackupOptions } from "../../../src/cli/proglog/backup/backup.js";
-import { restore } from "../../../src/cli/proglog/backup/restore.js";
-import { Client } from "../../../src/client/client.js";
-import { json } from "../../../src/client/grpc/record.js";
-import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { startNode } from "../../../src/index.js";
-import type { EmbeddedNode } from "../../../src/index.js";
-import { BackupWriter } from "../../../src/storage/backup-file.js";
-import type { BackupSummary } from "../../../src/storage/backup-file.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { post } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { keepBackup, locationOf } from "../../../src/cli/proglog/backup/backup-location.ts";
+import { backup } from "../../../src/cli/proglog/backup/backup.ts";
+import type { BackupOptions } from "../../../src/cli/proglog/backup/backup.ts";
+import { restore } from "../../../src/cli/proglog/backup/restore.ts";
+import { Client } from "../../../src/client/client.ts";
+import { json } from "../../../src/client/grpc/record.ts";
+import type { ConsumedRecord } from "../../../src/client/grpc/record.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import { startNode } from "../../../src/index.ts";
+import type { EmbeddedNode } from "../../../src/index.ts";
+import { BackupWriter } from "../../../src/storage/backup-file.ts";
+import type { BackupSummary } from "../../../src/storage/backup-file.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { post } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 /** Small segments and files, so that the log has several of each. */
 const flags = ["--max-record-bytes", "256KiB", "--segment-bytes", "1MiB"];

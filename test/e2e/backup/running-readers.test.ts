@@ -6,12 +6,12 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client } from "../../../src/index.js";
-import { Run, TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client } from "../../../src/index.ts";
+import { Run, TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const proglog = (...args: string[]) => promisify(execFile)(process.execPath, [bin, ...args]);

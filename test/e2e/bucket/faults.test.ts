@@ -6,17 +6,17 @@ import { promisify } from "node:util";
 
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 
-import { openBucket } from "../../../src/agent/bucket/open-bucket.js";
-import { listAll } from "../../../src/storage/bucket/bucket.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, produce } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { TcpProxy } from "../../support/cluster/tcp-proxy.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { skipWithout } from "../../support/needs.js";
-import { isSeaweed, s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
+import { openBucket } from "../../../src/agent/bucket/open-bucket.ts";
+import { listAll } from "../../../src/storage/bucket/bucket.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, produce } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { TcpProxy } from "../../support/cluster/tcp-proxy.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { isSeaweed, s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const { signal } = new AbortController();

@@ -3,12 +3,12 @@ import { randomBytes } from "node:crypto";
 
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 
-import { openBucket } from "../../../src/agent/bucket/open-bucket.js";
-import { listAll, removeAll } from "../../../src/storage/bucket/bucket.js";
-import type { Bucket, ListRequest } from "../../../src/storage/bucket/bucket.js";
-import { until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
+import { openBucket } from "../../../src/agent/bucket/open-bucket.ts";
+import { listAll, removeAll } from "../../../src/storage/bucket/bucket.ts";
+import type { Bucket, ListRequest } from "../../../src/storage/bucket/bucket.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.ts";
 
 const { signal } = new AbortController();
 const text = (value: string): Buffer[] => [Buffer.from(value)];

@@ -7,17 +7,17 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openBucket } from "../../../src/agent/bucket/open-bucket.js";
-import { Client } from "../../../src/client/client.js";
-import { listAll } from "../../../src/storage/bucket/bucket.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { skipWithout } from "../../support/needs.js";
-import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
+import { openBucket } from "../../../src/agent/bucket/open-bucket.ts";
+import { Client } from "../../../src/client/client.ts";
+import { listAll } from "../../../src/storage/bucket/bucket.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const small = ["--max-record-bytes", "256KiB", "--segment-bytes", "1MiB", "--compress"];

@@ -4,17 +4,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { shardOf } from "../../../src/common/api/cursors/shares.js";
-import { decodeBatch } from "../../../src/common/record.js";
-import type { RecordBatch } from "../../../src/common/record.js";
-import { LogClient } from "../../../src/gen/log/v1/log.js";
-import type { ConsumeBatchesRequest, ConsumeResponse } from "../../../src/gen/log/v1/log.js";
-import { Client } from "../../../src/index.js";
-import { maskOf } from "../../../src/wire/shard-mask.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { rpcSecrets } from "../../support/cluster/secrets.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { shardOf } from "../../../src/common/api/cursors/shares.ts";
+import { decodeBatch } from "../../../src/common/record.ts";
+import type { RecordBatch } from "../../../src/common/record.ts";
+import { LogClient } from "../../../src/gen/log/v1/log.ts";
+import type { ConsumeBatchesRequest, ConsumeResponse } from "../../../src/gen/log/v1/log.ts";
+import { Client } from "../../../src/index.ts";
+import { maskOf } from "../../../src/wire/shard-mask.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { rpcSecrets } from "../../support/cluster/secrets.ts";
 
 interface Place {
   readonly offset: number;

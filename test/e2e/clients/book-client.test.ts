@@ -4,19 +4,19 @@
  */
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
 import {
   bookProto,
   Collected,
   healthClient,
   reflectionClient,
   StubClient,
-} from "../../support/cluster/rpc-client.js";
-import type { Message } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+} from "../../support/cluster/rpc-client.ts";
+import type { Message } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 let cluster: TestCluster;
 let leader: NodeProcess;

@@ -9,10 +9,10 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const program = join(root, "test/e2e/clients/program.ts");
@@ -46,8 +46,7 @@ class ClosingProgram {
   #saidAtMs = Infinity;
 
   constructor(state: string, servers: readonly string[]) {
-    const tsx = join(root, "node_modules", "tsx", "dist", "loader.mjs");
-    const words = ["--import", tsx, program, state, servers.join(",")];
+    const words = [program, state, servers.join(",")];
     this.#child = spawn(process.execPath, words);
     this.#child.stdout.on("data", (chunk: Buffer) => {
       this.#output += chunk.toString();

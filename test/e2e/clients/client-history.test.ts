@@ -8,17 +8,17 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { check } from "../../simulation/history/check.js";
-import { HistoryRecorder } from "../../simulation/history/history.js";
-import type { AppendOutcome, FinalLog } from "../../simulation/history/history.js";
-import { Chance } from "../../simulation/history/random.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { briefly, report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy } from "../../support/cluster/workload.js";
+import { Client } from "../../../src/client/client.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { check } from "../../simulation/history/check.ts";
+import { HistoryRecorder } from "../../simulation/history/history.ts";
+import type { AppendOutcome, FinalLog } from "../../simulation/history/history.ts";
+import { Chance } from "../../simulation/history/random.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { briefly, report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy } from "../../support/cluster/workload.ts";
 
 const seconds = Number(process.env["PROGLOG_CLIENT_SECONDS"] ?? 15);
 const seed = Number(process.env["PROGLOG_CLIENT_SEED"] ?? Math.floor(Math.random() * 1_000_000));

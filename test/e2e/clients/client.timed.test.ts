@@ -9,13 +9,13 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import type { ClientOptions } from "../../../src/client/grpc/options.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, median, report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { TcpProxy } from "../../support/cluster/tcp-proxy.js";
+import { Client } from "../../../src/client/client.ts";
+import type { ClientOptions } from "../../../src/client/grpc/options.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, median, report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { TcpProxy } from "../../support/cluster/tcp-proxy.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const nodeCount = 3;
@@ -229,7 +229,7 @@ describe("close()", () => {
   test("takes at most two seconds while every node is paused, and the program exits", async () => {
     const program = join(root, "test/e2e/clients/program.ts");
     const servers = cluster.nodes.map((node) => node.rpcAddr).join(",");
-    const child = spawn(join(root, "node_modules", ".bin", "tsx"), [program, "stopped", servers]);
+    const child = spawn(process.execPath, [program, "stopped", servers]);
     let output = "";
     child.stdout.on("data", (chunk: Buffer) => {
       output += chunk.toString();

@@ -9,11 +9,10 @@ import { join } from "node:path";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { failureOf, FakeCluster, until } from "../../unit/client/grpc/fake-cluster.js";
+import { Client } from "../../../src/client/client.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { failureOf, FakeCluster, until } from "../../unit/client/grpc/fake-cluster.ts";
 
-const tsx = join(import.meta.dirname, "../../../node_modules/.bin/tsx");
 const program = join(import.meta.dirname, "program.ts");
 
 interface Ending {
@@ -33,7 +32,7 @@ async function run(
   addresses: readonly string[],
   ready?: Promise<void>,
 ): Promise<Ending> {
-  const child = spawn(tsx, [program, state, addresses.join(",")], {
+  const child = spawn(process.execPath, [program, state, addresses.join(",")], {
     stdio: ["pipe", "pipe", "inherit"],
   });
   void (ready ?? Promise.resolve()).then(() => child.stdin.end("go\n"));

@@ -18,16 +18,16 @@ import {
   test,
 } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
-import type { AskOptions, Page } from "../../support/cluster/http-client.js";
-import { handOver } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { hangUp } from "../../support/cluster/secrets.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { Client } from "../../../src/client/client.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.ts";
+import type { AskOptions, Page } from "../../support/cluster/http-client.ts";
+import { handOver } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { hangUp } from "../../support/cluster/secrets.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 let cluster: TestCluster;
 let gateway: GatewayProcess;

@@ -1,12 +1,12 @@
 /** If the leader hangs, callers over HTTP go on soon after the election, at any server. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, readAll } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, readAll } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 /** Servers would wait this long for the hung leader, so a test that ends hasn't waited for that. */
 const patient = ["--request-timeout-ms", "300000"];

@@ -2,12 +2,12 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client, json } from "../../../src/index.js";
-import { shopContent, shopToken } from "../../support/security/provider.js";
-import { tokenOf } from "../../support/security/tokens.js";
-import { ask, startGuarded } from "../security/guarded-cluster.js";
-import type { GuardedCluster } from "../security/guarded-cluster.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client, json } from "../../../src/index.ts";
+import { shopContent, shopToken } from "../../support/security/provider.ts";
+import { tokenOf } from "../../support/security/tokens.ts";
+import { ask, startGuarded } from "../security/guarded-cluster.ts";
+import type { GuardedCluster } from "../security/guarded-cluster.ts";
 
 let cluster: GuardedCluster;
 let logCount = 0;

@@ -8,13 +8,13 @@ import { Readable } from "node:stream";
 
 import { expect, onTestFailed, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, inTime, report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { skipWithout } from "../../support/needs.js";
-import { TestAuthority } from "../../support/security/certificates.js";
+import { Client } from "../../../src/client/client.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, inTime, report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
 
 const host = "log.example.com";
 const nginx = "/usr/sbin/nginx";

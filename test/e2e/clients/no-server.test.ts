@@ -5,9 +5,9 @@ import type { Socket } from "node:net";
 
 import { describe, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { freePort } from "../../support/cluster/ports.js";
+import { Client } from "../../../src/client/client.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { freePort } from "../../support/cluster/ports.ts";
 
 /** Both clients have these calls. */
 function callsOf(client: Client): Promise<unknown>[] {

@@ -2,12 +2,12 @@
  * A program with one client, for tests of its exit. It brings the client into a state, closes it,
  * prints one line of JSON, and must then exit by itself.
  *
- *     tsx program.ts <state> <address,…>
+ *     node program.ts <state> <address,…>
  */
 import { performance } from "node:perf_hooks";
 
-import { Client } from "../../../src/client/client.js";
-import { ProglogError } from "../../../src/common/errors.js";
+import { Client } from "../../../src/client/client.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
 
 const [state = "", servers = ""] = process.argv.slice(2);
 

@@ -1,9 +1,9 @@
 /** What a step of a flow needs from the HTTP client. The rules are in unit/client/queues/. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
 
 test("a step over HTTP misses no first job, hands on no delay, and keeps its error", async () => {
   const cluster = await TestCluster.start({ nodeCount: 1 });

@@ -4,10 +4,10 @@
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client, GiveUp } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client, GiveUp } from "../../../src/index.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
 
 let cluster: TestCluster;
 

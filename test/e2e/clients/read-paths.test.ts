@@ -11,14 +11,14 @@ import { pipeline } from "node:stream";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client } from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client } from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.ts";
 
 type Log = ReturnType<Client["log"]>;
 interface Seen {

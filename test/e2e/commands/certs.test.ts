@@ -21,10 +21,10 @@ import type { TLSSocket } from "node:tls";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/process-context.js";
-import { systemClock } from "../../../src/common/system.js";
-import { skipWithout } from "../../support/needs.js";
+import { runCommandLine } from "../../../src/cli/command-line.ts";
+import type { ProcessContext } from "../../../src/cli/process-context.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 const dayMs = 86_400_000;
 const serverUse = "1.3.6.1.5.5.7.3.1";

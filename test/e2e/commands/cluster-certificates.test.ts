@@ -17,8 +17,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import {
   ensureCertificates,
   keepCertificates,
-} from "../../../src/cli/proglog-node/certs/cluster-certificates.js";
-import { ManualClock } from "../../unit/client/manual-clock.js";
+} from "../../../src/cli/proglog-node/certs/cluster-certificates.ts";
+import { ManualClock } from "../../unit/client/manual-clock.ts";
 
 const dayMs = 86_400_000;
 

@@ -8,12 +8,12 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { runCommandLine } from "../../../src/cli/command-line.js";
-import { exitCodes } from "../../../src/cli/process-context.js";
-import type { ProcessContext } from "../../../src/cli/process-context.js";
-import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
-import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
-import { ManualClock } from "../../unit/client/manual-clock.js";
+import { runCommandLine } from "../../../src/cli/command-line.ts";
+import { exitCodes } from "../../../src/cli/process-context.ts";
+import type { ProcessContext } from "../../../src/cli/process-context.ts";
+import { NodeDisk } from "../../../src/storage/disk/node-disk.ts";
+import { noFormation, writeIdentity } from "../../../src/storage/identity.ts";
+import { ManualClock } from "../../unit/client/manual-clock.ts";
 
 let directory: string;
 

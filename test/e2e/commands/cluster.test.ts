@@ -18,14 +18,14 @@ import {
   test,
 } from "vitest";
 
-import { NodeDirectory } from "../../../src/agent/node-directory.js";
-import { systemRandom } from "../../../src/common/system.js";
-import type { ClusterStatus } from "../../../src/service/api.js";
-import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
+import { NodeDirectory } from "../../../src/agent/node-directory.ts";
+import { systemRandom } from "../../../src/common/system.ts";
+import type { ClusterStatus } from "../../../src/service/api.ts";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { NodeDisk } from "../../../src/storage/disk/node-disk.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 const root = join(import.meta.dirname, "../../..");
 

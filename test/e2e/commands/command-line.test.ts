@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { afterAll, describe, expect, test } from "vitest";
 
-import { proglogNode } from "./proglog-node.js";
+import { proglogNode } from "./proglog-node.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const directory = mkdtempSync(join(tmpdir(), "proglog-cli-"));

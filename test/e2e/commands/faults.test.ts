@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from "node:fs";
 
 import { describe, expect, test } from "vitest";
 
-import { offeredBugs } from "../../faults/planted.js";
-import { realScenarios } from "../../faults/real-scenarios.js";
-import { simulatedScenarios } from "../../faults/simulated-scenarios.js";
-import { read } from "../../repo/tidy/tree.js";
-import { until } from "../../support/cluster/poll.js";
-import { FaultsCommand } from "../faults/faults-command.js";
+import { offeredBugs } from "../../faults/planted.ts";
+import { realScenarios } from "../../faults/real-scenarios.ts";
+import { simulatedScenarios } from "../../faults/simulated-scenarios.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { FaultsCommand } from "../faults/faults-command.ts";
 
 /** The command lines of the processes that name this directory. */
 function processesIn(directory: string): string[] {

@@ -8,13 +8,13 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/process-context.js";
-import { systemClock } from "../../../src/common/system.js";
-import { startNode } from "../../../src/index.js";
-import { ask, everything } from "../../formats/answers.js";
-import type { LogAnswers } from "../../formats/answers.js";
-import { unpackFormat } from "../../formats/packed.js";
+import { runCommandLine } from "../../../src/cli/command-line.ts";
+import type { ProcessContext } from "../../../src/cli/process-context.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { startNode } from "../../../src/index.ts";
+import { ask, everything } from "../../formats/answers.ts";
+import type { LogAnswers } from "../../formats/answers.ts";
+import { unpackFormat } from "../../formats/packed.ts";
 
 let scratch: string;
 let dataDir: string;

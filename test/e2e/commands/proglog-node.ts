@@ -4,7 +4,7 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 
-import { cleanEnvironment } from "../../support/environment.js";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 const program = join(import.meta.dirname, "../../../bin/proglog-node.js");
 

@@ -6,19 +6,19 @@ import { PassThrough, Readable, Writable } from "node:stream";
 
 import { describe, expect, test, vi } from "vitest";
 
-import { runProglog } from "../../../src/cli/proglog/command-line.js";
-import { proglogCommands } from "../../../src/cli/proglog/commands.js";
-import { errorLineOf } from "../../../src/cli/proglog/error-line.js";
-import { exitCodeMeanings, exitCodeOf, exitCodes } from "../../../src/cli/proglog/exit-codes.js";
-import type { Client } from "../../../src/client/client.js";
-import type { ClientOptions } from "../../../src/client/grpc/options.js";
-import { ConsumedRecord } from "../../../src/client/grpc/record.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { rowsUnder } from "../../repo/docs/tables.js";
-import { read } from "../../repo/tidy/tree.js";
-import { runWith } from "../../unit/cli/proglog/run-with.js";
-import { ManualClock } from "../../unit/client/manual-clock.js";
+import { runProglog } from "../../../src/cli/proglog/command-line.ts";
+import { proglogCommands } from "../../../src/cli/proglog/commands.ts";
+import { errorLineOf } from "../../../src/cli/proglog/error-line.ts";
+import { exitCodeMeanings, exitCodeOf, exitCodes } from "../../../src/cli/proglog/exit-codes.ts";
+import type { Client } from "../../../src/client/client.ts";
+import type { ClientOptions } from "../../../src/client/grpc/options.ts";
+import { ConsumedRecord } from "../../../src/client/grpc/record.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import { rowsUnder } from "../../repo/docs/tables.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { runWith } from "../../unit/cli/proglog/run-with.ts";
+import { ManualClock } from "../../unit/client/manual-clock.ts";
 
 interface Heard {
   readonly code: number;

@@ -9,13 +9,13 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { cleanEnvironment } from "../../support/environment.js";
+import { Client } from "../../../src/client/client.ts";
+import { root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 let cluster: TestCluster;
 

@@ -8,11 +8,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { startNode } from "../../../src/index.js";
-import type { EmbeddedNode } from "../../../src/index.js";
-import { root } from "../../repo/tidy/tree.js";
-import { until } from "../../support/cluster/poll.js";
-import { cleanEnvironment } from "../../support/environment.js";
+import { startNode } from "../../../src/index.ts";
+import type { EmbeddedNode } from "../../../src/index.ts";
+import { root } from "../../repo/tidy/tree.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 const waitMs = 60_000;
 /** Prints the id of a child that ignores SIGTERM. */

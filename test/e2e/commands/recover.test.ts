@@ -13,13 +13,13 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/process-context.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { startNode } from "../../../src/index.js";
-import { PeerTransport } from "../../../src/rpc/peer/peer-transport.js";
-import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
-import { badFrame, plant, recordFrame } from "../../support/bad-entry.js";
+import { runCommandLine } from "../../../src/cli/command-line.ts";
+import type { ProcessContext } from "../../../src/cli/process-context.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import { startNode } from "../../../src/index.ts";
+import { PeerTransport } from "../../../src/rpc/peer/peer-transport.ts";
+import { NodeDisk } from "../../../src/storage/disk/node-disk.ts";
+import { badFrame, plant, recordFrame } from "../../support/bad-entry.ts";
 
 let scratch: string;
 let clusterId: string;

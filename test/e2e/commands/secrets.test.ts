@@ -6,17 +6,17 @@ import { inspect } from "node:util";
 
 import { afterAll, expect, test } from "vitest";
 
-import { nodeOptions } from "../../../src/agent/options/options.js";
-import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/process-context.js";
-import { ChildNode } from "../../../src/cli/proglog-node/child-node.js";
-import { silent } from "../../../src/client/core/errors.js";
-import { asError } from "../../../src/client/fetch/errors.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { formatValue } from "../../../src/common/format-value.js";
-import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import { ManualClock } from "../../unit/client/manual-clock.js";
+import { nodeOptions } from "../../../src/agent/options/options.ts";
+import { runCommandLine } from "../../../src/cli/command-line.ts";
+import type { ProcessContext } from "../../../src/cli/process-context.ts";
+import { ChildNode } from "../../../src/cli/proglog-node/child-node.ts";
+import { silent } from "../../../src/client/core/errors.ts";
+import { asError } from "../../../src/client/fetch/errors.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { formatValue } from "../../../src/common/format-value.ts";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import { ManualClock } from "../../unit/client/manual-clock.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "proglog-secrets-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

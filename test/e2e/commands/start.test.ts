@@ -5,13 +5,13 @@ import { EventEmitter } from "node:events";
 
 import { describe, expect, test } from "vitest";
 
-import type { RunningNode } from "../../../src/agent/running-node.js";
-import { StartError } from "../../../src/agent/start-error.js";
-import { runCommandLine } from "../../../src/cli/command-line.js";
-import type { ProcessContext } from "../../../src/cli/process-context.js";
-import type { LogTarget } from "../../../src/cli/proglog-node/log-output.js";
-import { listenForStop } from "../../../src/cli/proglog-node/stop-request.js";
-import type { Clock } from "../../../src/common/clock.js";
+import type { RunningNode } from "../../../src/agent/running-node.ts";
+import { StartError } from "../../../src/agent/start-error.ts";
+import { runCommandLine } from "../../../src/cli/command-line.ts";
+import type { ProcessContext } from "../../../src/cli/process-context.ts";
+import type { LogTarget } from "../../../src/cli/proglog-node/log-output.ts";
+import { listenForStop } from "../../../src/cli/proglog-node/stop-request.ts";
+import type { Clock } from "../../../src/common/clock.ts";
 
 /** A clock whose timers only run when the test fires them. */
 class HandClock implements Clock {

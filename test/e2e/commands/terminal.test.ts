@@ -11,11 +11,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 
-import { root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { skipWithout } from "../../support/needs.js";
+import { root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 /**
  * Runs the node, and writes its process id and its exit code to files. Like a person's shell, it

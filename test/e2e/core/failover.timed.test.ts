@@ -7,11 +7,11 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, produce, readAll } from "../../support/cluster/http-client.js";
-import { inTime, median, report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, produce, readAll } from "../../support/cluster/http-client.ts";
+import { inTime, median, report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const rounds = Number(process.env["PROGLOG_FAILOVER_ROUNDS"] ?? 3);
 /**

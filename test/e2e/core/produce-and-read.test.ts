@@ -6,12 +6,12 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { deadlineMs, report } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { anyOf } from "../../support/cluster/workload.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { deadlineMs, report } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { anyOf } from "../../support/cluster/workload.ts";
 
 const recordCount = 10_000;
 const clientCount = 32;

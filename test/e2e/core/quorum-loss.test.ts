@@ -5,12 +5,12 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce } from "../../support/cluster/http-client.js";
-import { median, report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce } from "../../support/cluster/http-client.ts";
+import { median, report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy, Workload } from "../../support/cluster/workload.ts";
 
 const refusals = ["no-quorum", "no-leader"];
 /**

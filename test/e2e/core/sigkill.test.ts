@@ -9,12 +9,12 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { readAll } from "../../support/cluster/http-client.js";
-import { report } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { readAll } from "../../support/cluster/http-client.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy, Workload } from "../../support/cluster/workload.ts";
 
 const rounds = Number(process.env["PROGLOG_KILL_ROUNDS"] ?? 5);
 const testTimeoutMs = 60_000 + rounds * 20_000;

@@ -11,19 +11,19 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { check } from "../../simulation/history/check.js";
-import type { FinalLog, History } from "../../simulation/history/history.js";
-import { Chance } from "../../simulation/history/random.js";
-import { faultKinds, Nemesis } from "../../support/cluster/faults.js";
-import type { DiaryLine } from "../../support/cluster/faults.js";
-import { report } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { finalLogs, saveEvidence, textOfLine } from "./soak/evidence.js";
-import { LinkedCluster } from "./soak/peer-links.js";
-import { soakFlags, SoakWorkload } from "./soak/soak-workload.js";
-import { availabilityOf, listOf, outcomesOf } from "./soak/summary.js";
-import type { Span } from "./soak/summary.js";
-import { Watch } from "./soak/watch.js";
+import { check } from "../../simulation/history/check.ts";
+import type { FinalLog, History } from "../../simulation/history/history.ts";
+import { Chance } from "../../simulation/history/random.ts";
+import { faultKinds, Nemesis } from "../../support/cluster/faults.ts";
+import type { DiaryLine } from "../../support/cluster/faults.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { finalLogs, saveEvidence, textOfLine } from "./soak/evidence.ts";
+import { LinkedCluster } from "./soak/peer-links.ts";
+import { soakFlags, SoakWorkload } from "./soak/soak-workload.ts";
+import { availabilityOf, listOf, outcomesOf } from "./soak/summary.ts";
+import type { Span } from "./soak/summary.ts";
+import { Watch } from "./soak/watch.ts";
 
 const seconds = Number(process.env["PROGLOG_SOAK_SECONDS"] ?? 60);
 const seed = Number(process.env["PROGLOG_SOAK_SEED"] ?? Math.floor(Math.random() * 1_000_000));

@@ -11,10 +11,10 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, expect, test } from "vitest";
 
-import { Run } from "../../support/cluster/harness.js";
-import { clusterStatus } from "../../support/cluster/http-client.js";
-import { inTime, median, report, until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
+import { Run } from "../../support/cluster/harness.ts";
+import { clusterStatus } from "../../support/cluster/http-client.ts";
+import { inTime, median, report, until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
 
 const promisedMs = 3_000;
 const nodeCount = 3;

@@ -5,10 +5,10 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { ownerOf } from "../../support/cluster/socket-owner.js";
-import { TcpProxy } from "../../support/cluster/tcp-proxy.js";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { ownerOf } from "../../support/cluster/socket-owner.ts";
+import { TcpProxy } from "../../support/cluster/tcp-proxy.ts";
 
 let echo: Server;
 let proxy: TcpProxy;

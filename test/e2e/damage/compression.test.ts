@@ -9,13 +9,13 @@ import { promisify } from "node:util";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { proglogNode } from "../commands/proglog-node.js";
+import { Client } from "../../../src/client/client.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { proglogNode } from "../commands/proglog-node.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 /** The Raft log keeps little, so a new node needs a snapshot. */

@@ -10,13 +10,13 @@ import { join } from "node:path";
 
 import { afterEach, expect, test } from "vitest";
 
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { untilMembers } from "../../support/cluster/members.js";
-import { report } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { Workload } from "../../support/cluster/workload.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { untilMembers } from "../../support/cluster/members.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { Workload } from "../../support/cluster/workload.ts";
 
 const damageCount = Number(process.env["PROGLOG_DAMAGES"] ?? 6);
 const seed = Number(process.env["PROGLOG_SEED"] ?? 1);

@@ -8,11 +8,11 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
-import { ask, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { NodeProcess, TestCluster } from "../../support/cluster/harness.ts";
+import { ask, problemOf, produce, readAll } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const nodeBin = join(import.meta.dirname, "../../../bin/proglog-node.js");
 

@@ -7,12 +7,12 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { counterOf, flipBit, storesOf } from "../../support/cluster/damage.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, problemOf, produce } from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { counterOf, flipBit, storesOf } from "../../support/cluster/damage.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, problemOf, produce } from "../../support/cluster/http-client.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 /** The promised time from finding damage to its repair. */
 const repairMsMax = 10_000;

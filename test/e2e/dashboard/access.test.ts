@@ -5,15 +5,15 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
-import { contrastFaults } from "./contrast.js";
-import { DashboardFixture } from "./fixture.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
+import { contrastFaults } from "./contrast.ts";
+import { DashboardFixture } from "./fixture.ts";
 
 const shop = { name: "shop", right: "write", token: "shop-token-for-tests", logs: ["shop-*"] };
 

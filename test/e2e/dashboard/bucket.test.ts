@@ -1,14 +1,14 @@
 /** The dashboard in a real browser, on a node with a real S3 server. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
-import { contrastFaults } from "./contrast.js";
-import { DashboardFixture } from "./fixture.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.ts";
+import { contrastFaults } from "./contrast.ts";
+import { DashboardFixture } from "./fixture.ts";
 
 let cluster: TestCluster;
 showLogsOnFailure(() => cluster);

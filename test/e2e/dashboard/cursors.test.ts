@@ -1,9 +1,9 @@
 /** The dashboard in a real browser: changing cursors, and messages that need a setting. */
 import { expect, test } from "vitest";
 
-import { until } from "../../support/cluster/poll.js";
-import { withOneNode } from "./fixture.js";
-import type { DashboardFixture } from "./fixture.js";
+import { until } from "../../support/cluster/poll.ts";
+import { withOneNode } from "./fixture.ts";
+import type { DashboardFixture } from "./fixture.ts";
 
 let stage: DashboardFixture;
 withOneNode((made) => (stage = made));

@@ -7,17 +7,17 @@
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 
-import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { deadlineMs, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
+import type { ClusterStatus } from "../../../src/common/api/cluster-status.ts";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { deadlineMs, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { contrastFaults } from "./contrast.ts";
+import { DashboardFixture, hostile, hostileShown } from "./fixture.ts";
 
 const firstRow = "#records tbody tr";
 const appended = "#append [role=status]";

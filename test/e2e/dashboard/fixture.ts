@@ -5,13 +5,13 @@
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import type { Browser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import type { Browser } from "../../support/browser.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 /** A text that would run a script or change the page if it became markup. */
 export const hostile = `</code><script>document.title="owned"</script><img src=x onerror="document.title='owned'"> \u202egnp.exe`;

@@ -5,10 +5,10 @@ import type { AddressInfo } from "node:net";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { skipWithout } from "../../support/needs.js";
-import { DashboardFixture } from "./fixture.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { DashboardFixture } from "./fixture.ts";
 
 /** A proxy that keeps the header Host. It serves `/page` itself, as a stranger's server would. */
 async function startProxy(target: string): Promise<number> {

@@ -1,10 +1,10 @@
 /** The dashboard in a real browser: the jobs of a record or a key, schedules, and time zones. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { contrastFaults } from "./contrast.js";
-import { hostile, hostileShown, withOneNode } from "./fixture.js";
-import type { DashboardFixture } from "./fixture.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { contrastFaults } from "./contrast.ts";
+import { hostile, hostileShown, withOneNode } from "./fixture.ts";
+import type { DashboardFixture } from "./fixture.ts";
 
 let stage: DashboardFixture;
 withOneNode(async (made) => {

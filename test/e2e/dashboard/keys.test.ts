@@ -1,12 +1,12 @@
 /** The dashboard in a real browser: the keys of a log, and the history of a key. */
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { contrastFaults } from "./contrast.ts";
+import { DashboardFixture, hostile, hostileShown } from "./fixture.ts";
 
 let cluster: TestCluster;
 let stage: DashboardFixture;

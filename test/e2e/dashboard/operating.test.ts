@@ -19,19 +19,19 @@ import {
   test,
 } from "vitest";
 
-import type { Right } from "../../../src/security/access.js";
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { skipWithout } from "../../support/needs.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
-import { brokersOf, kafkaJs } from "../kafka/kafka-cluster.js";
-import { contrastFaults } from "./contrast.js";
-import { DashboardFixture, hostile, hostileShown } from "./fixture.js";
+import type { Right } from "../../../src/security/access.ts";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
+import { brokersOf, kafkaJs } from "../kafka/kafka-cluster.ts";
+import { contrastFaults } from "./contrast.ts";
+import { DashboardFixture, hostile, hostileShown } from "./fixture.ts";
 
 const shop = { name: "shop", right: "admin", token: "shop-token-for-tests", logs: ["shop-*"] };
 const group = `click stats/${hostile}`;

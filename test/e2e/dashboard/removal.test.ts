@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { until } from "../../support/cluster/poll.js";
-import { contrastFaults } from "./contrast.js";
-import { hostile, hostileShown, withOneNode } from "./fixture.js";
-import type { DashboardFixture } from "./fixture.js";
+import { until } from "../../support/cluster/poll.ts";
+import { contrastFaults } from "./contrast.ts";
+import { hostile, hostileShown, withOneNode } from "./fixture.ts";
+import type { DashboardFixture } from "./fixture.ts";
 
 let stage: DashboardFixture;
 withOneNode((made) => (stage = made));

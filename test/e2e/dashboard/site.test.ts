@@ -6,12 +6,12 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 
-import { collectPages } from "../../../scripts/site/pages.js";
-import { root } from "../../repo/tidy/tree.js";
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { skipWithout } from "../../support/needs.js";
-import { installOnDemand } from "../../support/on-demand.js";
+import { collectPages } from "../../../scripts/site/pages.ts";
+import { root } from "../../repo/tidy/tree.ts";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { installOnDemand } from "../../support/on-demand.ts";
 
 async function whyNoVitePress(): Promise<string | undefined> {
   try {
@@ -25,7 +25,7 @@ async function whyNoVitePress(): Promise<string | undefined> {
 
 /** Returns the site's address. */
 async function serve(): Promise<string> {
-  const words = ["--import", "tsx", "scripts/site/site.ts", "--port", String(await freePort())];
+  const words = ["scripts/site/site.ts", "--port", String(await freePort())];
   const child = spawn(process.execPath, words, { cwd: root });
   const ended = once(child, "close");
   onTestFinished(async () => {

@@ -1,8 +1,8 @@
 /** The dashboard in a real browser: trouble looks like trouble. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { withOneNode } from "./fixture.js";
-import type { DashboardFixture } from "./fixture.js";
+import { withOneNode } from "./fixture.ts";
+import type { DashboardFixture } from "./fixture.ts";
 
 let stage: DashboardFixture;
 withOneNode((made) => (stage = made));

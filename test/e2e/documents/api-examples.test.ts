@@ -8,13 +8,13 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { subjects } from "../../../scripts/api-subjects.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { Client, json, startNode } from "../../../src/index.js";
-import type { EmbeddedNode } from "../../../src/index.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { read } from "../../repo/tidy/tree.js";
-import { runBlock } from "./blocks.js";
+import { subjects } from "../../../scripts/api-subjects.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client, json, startNode } from "../../../src/index.ts";
+import type { EmbeddedNode } from "../../../src/index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { runBlock } from "./blocks.ts";
 
 const examples = subjects
   .flatMap(({ file }) => read(`docs/reference/api/${file}`).split(/^#+ /m))

@@ -1,7 +1,7 @@
 /** Reads the code blocks of a page, for the tests that run them. */
 import { transform } from "esbuild";
 
-import { read } from "../../repo/tidy/tree.js";
+import { read } from "../../repo/tidy/tree.ts";
 
 /** The fenced blocks of a page. */
 export function blocksOf(path: string): { readonly language: string; readonly text: string }[] {

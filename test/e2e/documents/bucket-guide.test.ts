@@ -11,12 +11,12 @@ import { text as textOf } from "node:stream/consumers";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { root } from "../../repo/tidy/tree.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { skipWithout } from "../../support/needs.js";
-import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.js";
-import { blocksOf } from "./blocks.js";
+import { root } from "../../repo/tidy/tree.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { s3Environment, S3Server, whyNoS3Server } from "../../support/s3-server.ts";
+import { blocksOf } from "./blocks.ts";
 
 test("the guide's commands bring back a deleted log", async (context) => {
   skipWithout(context, "garage", whyNoS3Server);

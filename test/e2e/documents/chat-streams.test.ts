@@ -9,13 +9,13 @@ import { join } from "node:path";
 import { transform } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, deadlineMs, until } from "../../support/cluster/poll.js";
-import { skipWithout } from "../../support/needs.js";
-import { shop, shopToken } from "../../support/security/provider.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
+import { Client } from "../../../src/index.ts";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, deadlineMs, until } from "../../support/cluster/poll.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { shop, shopToken } from "../../support/security/provider.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const guide = readFileSync(join(root, "docs/guide/chat-streams.md"), "utf8");

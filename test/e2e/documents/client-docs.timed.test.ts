@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { ClientLog } from "../../../src/client/grpc/client-log.js";
-import { HttpClient } from "../../../src/client/http.js";
-import * as proglog from "../../../src/index.js";
-import { membersIn } from "../../repo/docs/tables.js";
-import { read } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
+import { ClientLog } from "../../../src/client/grpc/client-log.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import * as proglog from "../../../src/index.ts";
+import { membersIn } from "../../repo/docs/tables.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
 
 describe("the sections of the reference", () => {
   /** The options of a client, from the error that lists them. */

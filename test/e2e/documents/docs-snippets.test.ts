@@ -13,12 +13,12 @@ import { join } from "node:path";
 
 import { afterEach, describe, expect, test } from "vitest";
 
-import { read, root } from "../../repo/tidy/tree.js";
-import { clusterStatus } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { blocksOf, programsOf } from "./blocks.js";
+import { read, root } from "../../repo/tidy/tree.ts";
+import { clusterStatus } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { blocksOf, programsOf } from "./blocks.ts";
 
 const nodeCount = 3;
 /** The first HTTP port in the documents. */

@@ -19,14 +19,14 @@ import { join } from "node:path";
 
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 
-import { Client, json } from "../../../src/index.js";
-import type { ClientLog, ConsumedRecord, ConsumeOptions } from "../../../src/index.js";
-import { filesUnder, read, root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { openBrowser, whyNoBrowser } from "../../support/browser.js";
+import { Client, json } from "../../../src/index.ts";
+import type { ClientLog, ConsumedRecord, ConsumeOptions } from "../../../src/index.ts";
+import { filesUnder, read, root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { openBrowser, whyNoBrowser } from "../../support/browser.ts";
 
 let cluster: TestCluster;
 let other: TestCluster;

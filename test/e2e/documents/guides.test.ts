@@ -14,12 +14,12 @@ import ts from "typescript";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { z } from "zod";
 
-import * as http from "../../../src/client/http.js";
-import * as proglog from "../../../src/index.js";
-import { filesUnder, read, root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { runBlock } from "./blocks.js";
+import * as http from "../../../src/client/http.ts";
+import * as proglog from "../../../src/index.ts";
+import { filesUnder, read, root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { runBlock } from "./blocks.ts";
 
 const pages = [...filesUnder("docs/guide"), "docs/reference/appends.md"];
 /** Each of their blocks stands alone, and has a test that gives it a cluster of its own. */

@@ -9,12 +9,12 @@ import { join } from "node:path";
 import ts from "typescript";
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { read, root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { skipWithout } from "../../support/needs.js";
-import { installedClients } from "../kafka/installed-clients.js";
-import { outputOf } from "../kafka/kafka-cluster.js";
+import { Client } from "../../../src/index.ts";
+import { read, root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { installedClients } from "../kafka/installed-clients.ts";
+import { outputOf } from "../kafka/kafka-cluster.ts";
 
 /** It is closed in the middle of a job, and must then end by itself. */
 const application = `

@@ -8,11 +8,11 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { skipWithout } from "../../support/needs.js";
-import { blocksOf } from "./blocks.js";
+import { Client } from "../../../src/index.ts";
+import { root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { blocksOf } from "./blocks.ts";
 
 const run = promisify(execFile);
 /** Another Python in the path wouldn't find Debian's packages. */

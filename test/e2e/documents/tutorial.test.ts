@@ -13,11 +13,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { root } from "../../repo/tidy/tree.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { blocksOf } from "./blocks.js";
+import { root } from "../../repo/tidy/tree.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { blocksOf } from "./blocks.ts";
 
 const printed = { http: 5000, rpc: 8400 };
 const nodeCount = 3;

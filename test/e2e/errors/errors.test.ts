@@ -7,24 +7,24 @@ import { Client, credentials, Metadata } from "@grpc/grpc-js";
 import type { ServiceError } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { errorTable } from "../../../src/common/errors.js";
-import type { ErrorCode } from "../../../src/common/errors.js";
-import { ProduceRequest } from "../../../src/gen/log/v1/log.js";
+import { errorTable } from "../../../src/common/errors.ts";
+import type { ErrorCode } from "../../../src/common/errors.ts";
+import { ProduceRequest } from "../../../src/gen/log/v1/log.ts";
 import {
   clusterClient,
   expectFailure,
   expectProblem,
   expectRpcError,
   logClient,
-} from "../../support/cluster/error-table.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce } from "../../support/cluster/http-client.js";
-import type { AskOptions } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { detailsOf } from "../../support/cluster/rpc-client.js";
-import type { Message } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+} from "../../support/cluster/error-table.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce } from "../../support/cluster/http-client.ts";
+import type { AskOptions } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { detailsOf } from "../../support/cluster/rpc-client.ts";
+import type { Message } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const mebibyte = 1024 * 1024;
 

@@ -9,14 +9,14 @@ import { Client, credentials } from "@grpc/grpc-js";
 import type { ServiceError } from "@grpc/grpc-js";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, problemOf } from "../../support/cluster/http-client.js";
-import type { Answer } from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf } from "../../support/cluster/http-client.ts";
+import type { Answer } from "../../support/cluster/http-client.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { ownProto, StubClient } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy, Workload } from "../../support/cluster/workload.ts";
 
 const mebibyte = 1024 * 1024;
 

@@ -19,17 +19,17 @@ import {
   expectProblem,
   expectRpcError,
   logClient,
-} from "../../support/cluster/error-table.js";
-import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
-import type { ClusterOptions } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
-import type { Answer } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { Collected } from "../../support/cluster/rpc-client.js";
-import type { Message } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
+} from "../../support/cluster/error-table.ts";
+import { NodeProcess, TestCluster } from "../../support/cluster/harness.ts";
+import type { ClusterOptions } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.ts";
+import type { Answer } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { Collected } from "../../support/cluster/rpc-client.ts";
+import type { Message } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 const gibibyte = 2 ** 30;
 const clusters: TestCluster[] = [];

@@ -7,8 +7,8 @@ import { join } from "node:path";
 
 import { onTestFinished } from "vitest";
 
-import { root } from "../../repo/tidy/tree.js";
-import { cleanEnvironment } from "../../support/environment.js";
+import { root } from "../../repo/tidy/tree.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 export class FaultsCommand {
   readonly directory = mkdtempSync(join(tmpdir(), "proglog-test-"));

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { FaultsCommand } from "./faults-command.js";
+import { FaultsCommand } from "./faults-command.ts";
 
 test("kills a real leader, reports it in a line, draws it, and cleans up", async () => {
   const command = new FaultsCommand();

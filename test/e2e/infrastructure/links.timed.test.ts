@@ -5,17 +5,17 @@ import { randomBytes } from "node:crypto";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client } from "../../../src/index.js";
-import { segmentHandler, segmentSource } from "../../../src/rpc/peer/segment-wire.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { longLink } from "../../support/cluster/long-link.js";
-import type { LinkShape, LongLink } from "../../support/cluster/long-link.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { bulk } from "../../unit/replica/transport-contract.js";
-import { startNode } from "../../unit/rpc/peer/peer-net.js";
-import type { PeerNodeOptions } from "../../unit/rpc/peer/peer-net.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client } from "../../../src/index.ts";
+import { segmentHandler, segmentSource } from "../../../src/rpc/peer/segment-wire.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { longLink } from "../../support/cluster/long-link.ts";
+import type { LinkShape, LongLink } from "../../support/cluster/long-link.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { bulk } from "../../unit/replica/transport-contract.ts";
+import { startNode } from "../../unit/rpc/peer/peer-net.ts";
+import type { PeerNodeOptions } from "../../unit/rpc/peer/peer-net.ts";
 
 const mebibyte = 2 ** 20;
 const value = randomBytes(1e6);

@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { Overload, recordCount, value } from "./overload.js";
+import { Client } from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { Overload, recordCount, value } from "./overload.ts";
 
 const limit = ["--memory-bytes", "512MiB"];
 

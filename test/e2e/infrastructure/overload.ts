@@ -4,13 +4,13 @@ import { connect } from "node:net";
 
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { systemClock } from "../../../src/common/system.js";
-import { Channels } from "../../../src/client/grpc/channel.js";
-import { LogService, ProduceRequest } from "../../../src/gen/log/v1/log.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { briefly } from "../../support/cluster/poll.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { Channels } from "../../../src/client/grpc/channel.ts";
+import { LogService, ProduceRequest } from "../../../src/gen/log/v1/log.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { NodeConnection } from "../../../src/wire/node-connection.ts";
+import { briefly } from "../../support/cluster/poll.ts";
 
 export const value = randomBytes(1e6);
 export const recordCount = 40;

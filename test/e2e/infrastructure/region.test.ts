@@ -8,13 +8,13 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client } from "../../../src/index.js";
-import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
-import { longLink } from "../../support/cluster/long-link.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client } from "../../../src/index.ts";
+import { NodeProcess, TestCluster } from "../../support/cluster/harness.ts";
+import { longLink } from "../../support/cluster/long-link.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const runbook = readFileSync(join(root, "docs/operate/disaster-recovery.md"), "utf8");

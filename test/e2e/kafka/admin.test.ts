@@ -3,13 +3,13 @@ import { ConfigResourceTypes } from "kafkajs";
 import type { Admin } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { codes } from "../../../src/kafka/wire/codes.js";
-import * as t from "../../../src/kafka/wire/types.js";
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { tables } from "../../unit/kafka/random-requests.js";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import * as t from "../../../src/kafka/wire/types.ts";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { tables } from "../../unit/kafka/random-requests.ts";
 import {
   brokersOf,
   kafkaAddrOf,
@@ -17,8 +17,8 @@ import {
   kcat,
   needKafkaTools,
   startKafkaCluster,
-} from "./kafka-cluster.js";
-import { RawClient } from "./raw-client.js";
+} from "./kafka-cluster.ts";
+import { RawClient } from "./raw-client.ts";
 
 let cluster: TestCluster;
 let admin: Admin;

@@ -3,15 +3,15 @@ import { once } from "node:events";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { codes } from "../../../src/kafka/wire/codes.js";
-import * as t from "../../../src/kafka/wire/types.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { randomRequest, tables } from "../../unit/kafka/random-requests.js";
-import { kafkaAddrOf, startKafkaCluster } from "./kafka-cluster.js";
-import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.js";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import * as t from "../../../src/kafka/wire/types.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { randomRequest, tables } from "../../unit/kafka/random-requests.ts";
+import { kafkaAddrOf, startKafkaCluster } from "./kafka-cluster.ts";
+import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.ts";
 
 let cluster: TestCluster;
 let witness: RawClient;

@@ -9,13 +9,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { TestContext } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { read, root } from "../../repo/tidy/tree.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { skipWithout } from "../../support/needs.js";
-import { clientProgram, installedClients } from "./installed-clients.js";
+import { Client } from "../../../src/index.ts";
+import { read, root } from "../../repo/tidy/tree.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { clientProgram, installedClients } from "./installed-clients.ts";
 import {
   kafkaJs,
   kcat,
@@ -23,7 +23,7 @@ import {
   needPython,
   outputOf,
   pythonSources,
-} from "./kafka-cluster.js";
+} from "./kafka-cluster.ts";
 
 const guide = read("docs/guide/kafka.md");
 const directory = mkdtempSync(join(tmpdir(), "proglog-kafka-"));

@@ -8,17 +8,17 @@ import { createInterface } from "node:readline";
 import type { Admin } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { holeOf } from "../../../src/common/holes.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemRandom } from "../../../src/common/system.js";
-import { Client } from "../../../src/index.js";
-import { BackupWriter } from "../../../src/storage/backup-file.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { brokersOf, kafkaJs, kcat, needKafkaTools, needPython, outputOf } from "./kafka-cluster.js";
+import { holeOf } from "../../../src/common/holes.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemRandom } from "../../../src/common/system.ts";
+import { Client } from "../../../src/index.ts";
+import { BackupWriter } from "../../../src/storage/backup-file.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { brokersOf, kafkaJs, kcat, needKafkaTools, needPython, outputOf } from "./kafka-cluster.ts";
 
 const waitMs = 100;
 /** Less than the records of `table`, so that some fetches start inside a hole. */

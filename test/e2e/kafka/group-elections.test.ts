@@ -7,18 +7,18 @@ import { createInterface } from "node:readline";
 import type { Admin } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { partitionName } from "../../../src/common/api/log-description.js";
-import { Client } from "../../../src/index.js";
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { partitionName } from "../../../src/common/api/log-description.ts";
+import { Client } from "../../../src/index.ts";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 import {
   brokersOf,
   kafkaJs,
   needPython,
   pythonSources,
   startKafkaCluster,
-} from "./kafka-cluster.js";
+} from "./kafka-cluster.ts";
 
 const partitions = [0, 1, 2];
 

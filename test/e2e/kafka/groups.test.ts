@@ -8,12 +8,12 @@ import { promisify } from "node:util";
 import type { Admin, Consumer, Kafka } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { partitionName } from "../../../src/common/api/log-description.js";
-import { Client } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { partitionName } from "../../../src/common/api/log-description.ts";
+import { Client } from "../../../src/index.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 import {
   brokersOf,
   kafkaJs,
@@ -22,7 +22,7 @@ import {
   outputOf,
   python,
   startKafkaCluster,
-} from "./kafka-cluster.js";
+} from "./kafka-cluster.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const killCount = Number(process.env["PROGLOG_GROUP_KILLS"] ?? 3);

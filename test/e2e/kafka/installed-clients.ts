@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { installIfOnline } from "../../support/on-demand.js";
+import { installIfOnline } from "../../support/on-demand.ts";
 
 const source = join(import.meta.dirname, "clients");
 

@@ -8,10 +8,10 @@ import { Kafka, logLevel } from "kafkajs";
 import type { KafkaConfig } from "kafkajs";
 import type { TestContext } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { ClusterOptions, NodeProcess } from "../../support/cluster/harness.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { skipWithout } from "../../support/needs.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { ClusterOptions, NodeProcess } from "../../support/cluster/harness.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 process.env["KAFKAJS_NO_PARTITIONER_WARNING"] = "1";
 

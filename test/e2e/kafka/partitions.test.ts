@@ -8,13 +8,13 @@ import { gzipSync } from "node:zlib";
 import type { Admin } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { codes } from "../../../src/kafka/wire/codes.js";
-import * as t from "../../../src/kafka/wire/types.js";
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { batchOf, recordsIn, recordWith } from "../../support/kafka-batches.js";
-import { brokersOf, kafkaAddrOf, kafkaJs, startKafkaCluster } from "./kafka-cluster.js";
-import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.js";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import * as t from "../../../src/kafka/wire/types.ts";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { batchOf, recordsIn, recordWith } from "../../support/kafka-batches.ts";
+import { brokersOf, kafkaAddrOf, kafkaJs, startKafkaCluster } from "./kafka-cluster.ts";
+import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.ts";
 
 const byTopic = <Item>(item: t.Type<Item>) =>
   t.list(t.struct({ name: t.string, parts: t.list(item) }));

@@ -3,12 +3,12 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import type { Socket } from "node:net";
 
-import { Input } from "../../../src/kafka/input.js";
-import { apiVersionsKey } from "../../../src/kafka/wire/messages.js";
-import type { Tables } from "../../../src/kafka/wire/messages.js";
-import { Reader } from "../../../src/kafka/wire/reader.js";
-import { Writer } from "../../../src/kafka/wire/writer.js";
-import { requireAddress } from "../../../src/wire/addresses.js";
+import { Input } from "../../../src/kafka/input.ts";
+import { apiVersionsKey } from "../../../src/kafka/wire/messages.ts";
+import type { Tables } from "../../../src/kafka/wire/messages.ts";
+import { Reader } from "../../../src/kafka/wire/reader.ts";
+import { Writer } from "../../../src/kafka/wire/writer.ts";
+import { requireAddress } from "../../../src/wire/addresses.ts";
 
 type Messages<Request, Response> = Omit<Tables<Request, Response>, "name" | "versions">;
 

@@ -7,13 +7,13 @@ import { CompressionTypes } from "kafkajs";
 import type { Admin, KafkaMessage } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { countRecords } from "../../../src/common/record.js";
-import { LogClient } from "../../../src/gen/log/v1/log.js";
-import { Client } from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { countRecords } from "../../../src/common/record.ts";
+import { LogClient } from "../../../src/gen/log/v1/log.ts";
+import { Client } from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
 import {
   brokersOf,
   kafkaJs,
@@ -22,7 +22,7 @@ import {
   outputOf,
   python,
   startKafkaCluster,
-} from "./kafka-cluster.js";
+} from "./kafka-cluster.ts";
 
 let cluster: TestCluster;
 let brokers: string[];

@@ -10,15 +10,15 @@ import { ConfigResourceTypes } from "kafkajs";
 import type { Admin, KafkaConfig } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { requireAddress } from "../../../src/wire/addresses.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { savedIn, TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { brokersOf, kafkaJs, kcat, needKafkaTools, python } from "./kafka-cluster.js";
+import { requireAddress } from "../../../src/wire/addresses.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { savedIn, TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
+import { brokersOf, kafkaJs, kcat, needKafkaTools, python } from "./kafka-cluster.ts";
 
 let cluster: TestCluster;
 let authority: TestAuthority;

@@ -3,11 +3,11 @@ import { ConfigResourceTypes } from "kafkajs";
 import type { Admin, Producer } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { brokersOf, kafkaAddrOf, kafkaJs, startKafkaCluster } from "./kafka-cluster.js";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { brokersOf, kafkaAddrOf, kafkaJs, startKafkaCluster } from "./kafka-cluster.ts";
 
 const hourMs = 3_600_000;
 let cluster: TestCluster;

@@ -5,15 +5,15 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { TopicCalls } from "../../../src/cli/proglog/kafka/topic-calls.js";
-import { HttpClient } from "../../../src/client/http.js";
-import type { GroupDescription } from "../../../src/common/api/kafka/topics.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { brokersOf, kafkaJs, outputOf, startKafkaCluster } from "./kafka-cluster.js";
+import { TopicCalls } from "../../../src/cli/proglog/kafka/topic-calls.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import type { GroupDescription } from "../../../src/common/api/kafka/topics.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
+import { brokersOf, kafkaJs, outputOf, startKafkaCluster } from "./kafka-cluster.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const directory = mkdtempSync(join(tmpdir(), "proglog-topics-"));

@@ -9,11 +9,11 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, report } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { LinkedCluster } from "../core/soak/peer-links.js";
+import { Client } from "../../../src/client/client.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, report } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { LinkedCluster } from "../core/soak/peer-links.ts";
 
 const seconds = Number(process.env["PROGLOG_KEYS_SECONDS"] ?? 8);
 const hasCuts = seconds >= 30;

@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import type { ClientLog } from "../../../src/client/grpc/client-log.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { Client } from "../../../src/client/client.ts";
+import type { ClientLog } from "../../../src/client/grpc/client-log.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 let cluster: TestCluster;
 

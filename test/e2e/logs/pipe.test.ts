@@ -10,12 +10,12 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { root } from "../../repo/tidy/tree.js";
-import { Chance } from "../../simulation/history/random.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { Client } from "../../../src/index.ts";
+import { root } from "../../repo/tidy/tree.ts";
+import { Chance } from "../../simulation/history/random.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const killCount = Number(process.env["PROGLOG_PIPE_KILLS"] ?? 4);
 const seed = Number(process.env["PROGLOG_PIPE_SEED"] ?? Math.floor(Math.random() * 1_000_000));

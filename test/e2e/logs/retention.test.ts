@@ -9,13 +9,13 @@ import { join } from "node:path";
 import { status as rpcStatus } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
-import type { Page } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { Collected, StubClient, detailsOf, ownProto } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.ts";
+import type { Page } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { Collected, StubClient, detailsOf, ownProto } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const recordBytes = 60_000;
 const recordCount = 110;

@@ -11,10 +11,10 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { root } from "../../repo/tidy/tree.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { skipWithout } from "../../support/needs.js";
+import { root } from "../../repo/tidy/tree.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 let directory: string;
 let node: ChildProcess | undefined;

@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import { produce } from "../../support/cluster/http-client.js";
-import { briefly, report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { TcpProxy } from "../../support/cluster/tcp-proxy.js";
-import { Workload } from "../../support/cluster/workload.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { produce } from "../../support/cluster/http-client.ts";
+import { briefly, report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { TcpProxy } from "../../support/cluster/tcp-proxy.ts";
+import { Workload } from "../../support/cluster/workload.ts";
 
 let cluster: TestCluster;
 const proxies: TcpProxy[] = [];

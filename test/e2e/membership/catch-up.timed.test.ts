@@ -11,16 +11,16 @@ import { performance } from "node:perf_hooks";
 
 import { afterEach, expect, test } from "vitest";
 
-import { Meter } from "../../../scripts/bench/loads/load.js";
-import { RpcLoad } from "../../../scripts/bench/loads/rpc-load.js";
-import { Client } from "../../../src/client/client.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { briefly, report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { ResidentPeak } from "../readers/tails/process-usage.js";
+import { Meter } from "../../../scripts/bench/loads/load.ts";
+import { RpcLoad } from "../../../scripts/bench/loads/rpc-load.ts";
+import { Client } from "../../../src/client/client.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { briefly, report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { ResidentPeak } from "../readers/tails/process-usage.ts";
 
 const recordCount = Number(process.env["PROGLOG_CATCH_UP_RECORDS"] ?? 150_000);
 const isLong = recordCount >= 1_000_000;

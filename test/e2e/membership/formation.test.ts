@@ -9,11 +9,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { NodeProcess } from "../../support/cluster/harness.js";
-import { clusterStatus, produce, readAll } from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { anyOf } from "../../support/cluster/workload.js";
+import { NodeProcess } from "../../support/cluster/harness.ts";
+import { clusterStatus, produce, readAll } from "../../support/cluster/http-client.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { anyOf } from "../../support/cluster/workload.ts";
 
 const starts = Number(process.env["PROGLOG_FORMATION_STARTS"] ?? 2);
 

@@ -10,9 +10,9 @@ import { readdirSync } from "node:fs";
 
 import { afterEach, expect, test } from "vitest";
 
-import { clusterClient } from "../../support/cluster/error-table.js";
-import { NodeProcess, TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
+import { clusterClient } from "../../support/cluster/error-table.ts";
+import { NodeProcess, TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
 import {
   addMember,
   complaintsOf,
@@ -21,12 +21,12 @@ import {
   removeMember,
   untilMembers,
   wipe,
-} from "../../support/cluster/members.js";
-import { briefly, report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { anyOf, Workload } from "../../support/cluster/workload.js";
-import { residentMebibytes } from "../readers/tails/process-usage.js";
+} from "../../support/cluster/members.ts";
+import { briefly, report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { anyOf, Workload } from "../../support/cluster/workload.ts";
+import { residentMebibytes } from "../readers/tails/process-usage.ts";
 
 /** A machine that also runs other tests needs seconds to restart a node. */
 const killEveryMs = process.env["PROGLOG_ELASTIC_ROUNDS"] === undefined ? 6_000 : 3_000;

@@ -10,12 +10,12 @@ import { promisify } from "node:util";
 
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { clusterClient, expectProblem } from "../../support/cluster/error-table.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { ClusterOptions, NodeProcess } from "../../support/cluster/harness.js";
-import { produce } from "../../support/cluster/http-client.js";
-import type { Answer } from "../../support/cluster/http-client.js";
+import { Client } from "../../../src/client/client.ts";
+import { clusterClient, expectProblem } from "../../support/cluster/error-table.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { ClusterOptions, NodeProcess } from "../../support/cluster/harness.ts";
+import { produce } from "../../support/cluster/http-client.ts";
+import type { Answer } from "../../support/cluster/http-client.ts";
 import {
   addMember,
   calmFlags,
@@ -28,12 +28,12 @@ import {
   removeMember,
   untilMembers,
   wipe,
-} from "../../support/cluster/members.js";
-import { briefly, median, report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
-import { cleanEnvironment } from "../../support/environment.js";
+} from "../../support/cluster/members.ts";
+import { briefly, median, report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy, Workload } from "../../support/cluster/workload.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const run = promisify(execFile);

@@ -5,11 +5,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { Run } from "../../support/cluster/harness.js";
-import { clusterStatus, readAll } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
-import { proglogNode } from "../commands/proglog-node.js";
+import { Run } from "../../support/cluster/harness.ts";
+import { clusterStatus, readAll } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePorts } from "../../support/cluster/ports.ts";
+import { proglogNode } from "../commands/proglog-node.ts";
 
 let directory = "";
 let base = 0;

@@ -8,13 +8,13 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { startNode } from "../../../src/index.js";
-import type { EmbeddedNode, MembershipEvent } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { startNode } from "../../../src/index.ts";
+import type { EmbeddedNode, MembershipEvent } from "../../../src/index.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 let cluster: TestCluster;
 let directory: string;

@@ -6,15 +6,15 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Run, TestCluster } from "../../support/cluster/harness.js";
-import type { Exit } from "../../support/cluster/harness.js";
-import { produce } from "../../support/cluster/http-client.js";
-import type { StatusMember } from "../../support/cluster/http-client.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
+import { Run, TestCluster } from "../../support/cluster/harness.ts";
+import type { Exit } from "../../support/cluster/harness.ts";
+import { produce } from "../../support/cluster/http-client.ts";
+import type { StatusMember } from "../../support/cluster/http-client.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { heldBy, Workload } from "../../support/cluster/workload.ts";
 
 let cluster: TestCluster;
 const scratch = mkdtempSync(join(tmpdir(), "proglog-starts-"));

@@ -1,9 +1,9 @@
 /** Nodes of one cluster with different options. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask, produce } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask, produce } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
 
 test("a record that only the leader's options allow reaches all nodes, and writes go on", async () => {
   const cluster = new TestCluster();

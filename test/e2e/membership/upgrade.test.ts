@@ -6,14 +6,14 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import type * as Http from "../../../src/client/http.js";
-import type * as Library from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { buildLastRelease } from "../../support/last-release.js";
-import { skipWithout } from "../../support/needs.js";
+import type * as Http from "../../../src/client/http.ts";
+import type * as Library from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { buildLastRelease } from "../../support/last-release.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 let cluster: TestCluster;
 showLogsOnFailure(() => cluster);

@@ -4,11 +4,11 @@
  */
 import { afterAll, expect, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { changeMember, memberOf } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { changeMember, memberOf } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const cluster = new TestCluster();
 showLogsOnFailure(() => cluster);

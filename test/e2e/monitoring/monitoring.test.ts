@@ -9,16 +9,16 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { rulesPath } from "../../deploy/monitoring/alerts.js";
-import { whyNoPrometheus } from "../../deploy/monitoring/promtool.js";
-import { read } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
+import { Client } from "../../../src/index.ts";
+import { rulesPath } from "../../deploy/monitoring/alerts.ts";
+import { whyNoPrometheus } from "../../deploy/monitoring/promtool.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
 
 const reason = whyNoPrometheus();
 let cluster: TestCluster;

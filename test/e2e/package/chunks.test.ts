@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 
-import { read, root } from "../../repo/tidy/tree.js";
+import { read, root } from "../../repo/tidy/tree.ts";
 
 async function run(program: string, variables: Readonly<Record<string, string>> = {}) {
   const options = { cwd: root, env: { ...process.env, ...variables }, maxBuffer: 2 ** 26 };

@@ -6,8 +6,8 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
 
-import { read, root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
+import { read, root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
 
 test("an ES module that esbuild has bundled with Client appends and reads", async () => {
   const cluster = await TestCluster.start({ nodeCount: 1 });

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 
-import { installOnDemand } from "../../support/on-demand.js";
+import { installOnDemand } from "../../support/on-demand.ts";
 
 const run = promisify(execFile);
 

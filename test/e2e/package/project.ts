@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 
-import { filesUnder, root } from "../../repo/tidy/tree.js";
+import { filesUnder, root } from "../../repo/tidy/tree.ts";
 
 const run = promisify(execFile);
 /** Jest isn't a development dependency: it has 300 packages, which each install would fetch. */

@@ -8,11 +8,11 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { filesUnder, read, root } from "../../repo/tidy/tree.js";
-import { until } from "../../support/cluster/poll.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { skipWithout } from "../../support/needs.js";
-import { installTimeoutMs } from "./project.js";
+import { filesUnder, read, root } from "../../repo/tidy/tree.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { installTimeoutMs } from "./project.ts";
 
 const starter = "docs/examples/starter";
 

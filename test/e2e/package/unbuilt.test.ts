@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { read, root } from "../../repo/tidy/tree.js";
+import { read, root } from "../../repo/tidy/tree.ts";
 
 const manifest = JSON.parse(read("package.json")) as { readonly version: string };
 

@@ -8,11 +8,11 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client, GiveUp } from "../../../src/index.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
+import { Client, GiveUp } from "../../../src/index.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 

@@ -1,10 +1,10 @@
 /** A million jobs of one key hold up no other key, and take little of the leader's memory. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { processorMs, ResidentPeak } from "../readers/tails/process-usage.js";
+import { Client } from "../../../src/index.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { processorMs, ResidentPeak } from "../readers/tails/process-usage.ts";
 
 test("other keys run behind a million jobs of one key, in one queue and in a thousand", async () => {
   const cluster = new TestCluster();

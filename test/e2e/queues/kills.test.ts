@@ -1,9 +1,9 @@
 /** Work queues on real processes, while a leader and a worker are killed. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { tryKills } from "../../../scripts/bench/queues/kills.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { tryKills } from "../../../scripts/bench/queues/kills.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 let cluster: TestCluster;
 

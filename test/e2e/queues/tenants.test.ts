@@ -1,11 +1,11 @@
 /** The settings for tenants and `keyPrefix`, through both clients and REST, on a real node. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client, GiveUp } from "../../../src/index.js";
-import { ask } from "../../formats/answers.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client, GiveUp } from "../../../src/index.ts";
+import { ask } from "../../formats/answers.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
 
 let cluster: TestCluster;
 

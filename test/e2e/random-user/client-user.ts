@@ -1,10 +1,10 @@
 /** Makes random calls with the gRPC client, including its consumers and workers. */
 import { setTimeout } from "node:timers/promises";
 
-import { GiveUp, RetryAfter } from "../../../src/index.js";
-import type { Client } from "../../../src/index.js";
-import type { UserParts } from "./rest-user.js";
-import { usualLogs } from "./values.js";
+import { GiveUp, RetryAfter } from "../../../src/index.ts";
+import type { Client } from "../../../src/index.ts";
+import type { UserParts } from "./rest-user.ts";
+import { usualLogs } from "./values.ts";
 
 type Log = ReturnType<Client["log"]>;
 

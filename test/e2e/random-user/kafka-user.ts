@@ -4,11 +4,11 @@ import { setTimeout } from "node:timers/promises";
 import kafkajs from "kafkajs";
 import type { Admin, Message } from "kafkajs";
 
-import { brokersOf, kafkaJs } from "../kafka/kafka-cluster.js";
-import { allEnded } from "./client-user.js";
-import type { UserParts } from "./rest-user.js";
-import { numberMax } from "./values.js";
-import type { Values } from "./values.js";
+import { brokersOf, kafkaJs } from "../kafka/kafka-cluster.ts";
+import { allEnded } from "./client-user.ts";
+import type { UserParts } from "./rest-user.ts";
+import { numberMax } from "./values.ts";
+import type { Values } from "./values.ts";
 
 const retry = { retries: 1, initialRetryTime: 50, restartOnFailure: async () => false };
 const groupTimes = { sessionTimeout: 2000, rebalanceTimeout: 1500, heartbeatInterval: 300 };

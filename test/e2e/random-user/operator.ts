@@ -5,17 +5,17 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import type { Status } from "../../support/cluster/http-client.js";
-import { calmFlags } from "../../support/cluster/members.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { must } from "./state.js";
-import { brief, hangMs } from "./tally.js";
-import type { Tally } from "./tally.js";
-import type { Values } from "./values.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import type { Status } from "../../support/cluster/http-client.ts";
+import { calmFlags } from "../../support/cluster/members.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { must } from "./state.ts";
+import { brief, hangMs } from "./tally.ts";
+import type { Tally } from "./tally.ts";
+import type { Values } from "./values.ts";
 
 /** Small files, so that segments are sealed, and a node that was away gets a snapshot. */
 const flags = [

@@ -7,13 +7,13 @@
  */
 import { expect, onTestFinished, test } from "vitest";
 
-import { report } from "../../support/cluster/poll.js";
-import { Operator } from "./operator.js";
-import { addQuietLog, must, stateAtRest, stateOf } from "./state.js";
-import type { State } from "./state.js";
-import { brief, Tally } from "./tally.js";
-import { runTraffic } from "./traffic.js";
-import { usualLogs } from "./values.js";
+import { report } from "../../support/cluster/poll.ts";
+import { Operator } from "./operator.ts";
+import { addQuietLog, must, stateAtRest, stateOf } from "./state.ts";
+import type { State } from "./state.ts";
+import { brief, Tally } from "./tally.ts";
+import { runTraffic } from "./traffic.ts";
+import { usualLogs } from "./values.ts";
 
 const seed = Number(process.env["PROGLOG_RANDOM_SEED"] ?? 1);
 const seconds = Number(process.env["PROGLOG_RANDOM_SECONDS"] ?? 30);

@@ -2,11 +2,11 @@
  * Calls the routes of a node's OpenAPI description, with values that follow its schemas. A new
  * route or field needs nothing here. A case in `#meaningful` only makes more of its calls succeed.
  */
-import type { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { hangMs } from "./tally.js";
-import type { Tally } from "./tally.js";
-import type { Values } from "./values.js";
+import type { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { hangMs } from "./tally.ts";
+import type { Tally } from "./tally.ts";
+import type { Values } from "./values.ts";
 
 interface Schema {
   readonly $ref?: string;

@@ -4,10 +4,10 @@ import { setTimeout } from "node:timers/promises";
 
 import { expect } from "vitest";
 
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { hangMs } from "./tally.js";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { hangMs } from "./tally.ts";
 
 /** By the kind and the name of each thing. */
 export type State = Record<string, unknown>;

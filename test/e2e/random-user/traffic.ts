@@ -1,15 +1,15 @@
 /** Runs all users on a cluster at once, while an operator restarts its nodes. */
 import { setTimeout } from "node:timers/promises";
 
-import { Client } from "../../../src/index.js";
-import { givingWayMs } from "../../support/cluster/poll.js";
-import { clientStep } from "./client-user.js";
-import { kafkaStep } from "./kafka-user.js";
-import type { Operator } from "./operator.js";
-import { RestUser, routesOf } from "./rest-user.js";
-import type { Description, UserParts } from "./rest-user.js";
-import { must } from "./state.js";
-import { Values } from "./values.js";
+import { Client } from "../../../src/index.ts";
+import { givingWayMs } from "../../support/cluster/poll.ts";
+import { clientStep } from "./client-user.ts";
+import { kafkaStep } from "./kafka-user.ts";
+import type { Operator } from "./operator.ts";
+import { RestUser, routesOf } from "./rest-user.ts";
+import type { Description, UserParts } from "./rest-user.ts";
+import { must } from "./state.ts";
+import { Values } from "./values.ts";
 
 const pauseMs = 10;
 

@@ -2,7 +2,7 @@
  * The values that one user sends. Most are ordinary, and come from small sets, so that calls meet
  * each other's logs, keys and queues. A few are at or beyond a limit.
  */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 
 export const numberMax = Number.MAX_SAFE_INTEGER;
 

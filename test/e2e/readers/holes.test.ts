@@ -8,16 +8,16 @@ import { promisify } from "node:util";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { isStub } from "../../../src/common/api/cleaning/removal.js";
-import { decodeBatch } from "../../../src/common/record.js";
-import { Client } from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { Collected, ownProto, StubClient } from "../../support/cluster/rpc-client.js";
-import type { Message } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { isStub } from "../../../src/common/api/cleaning/removal.ts";
+import { decodeBatch } from "../../../src/common/record.ts";
+import { Client } from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { Collected, ownProto, StubClient } from "../../support/cluster/rpc-client.ts";
+import type { Message } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const proglog = (...args: string[]) => promisify(execFile)(process.execPath, [bin, ...args]);

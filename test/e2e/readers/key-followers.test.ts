@@ -1,11 +1,11 @@
 /** Many followers of keys, at a node with few streams and through a gateway. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client } from "../../../src/index.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { deadlineMs } from "../../support/cluster/poll.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client } from "../../../src/index.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { deadlineMs } from "../../support/cluster/poll.ts";
 
 const streamsMax = 12;
 const patience = { timeout: deadlineMs };

@@ -8,11 +8,11 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { ResidentPeak } from "./tails/process-usage.js";
+import { Client } from "../../../src/client/client.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { ResidentPeak } from "./tails/process-usage.ts";
 
 const recordCount = 1_000_000;
 const batchCount = 5_000;

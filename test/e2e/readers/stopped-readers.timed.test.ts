@@ -11,20 +11,20 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { linesOf } from "./tails/lines.js";
+import { Client } from "../../../src/client/client.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { ownProto, StubClient } from "../../support/cluster/rpc-client.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { linesOf } from "./tails/lines.ts";
 import {
   processorMs,
   ResidentPeak,
   residentMebibytes,
   socketCount,
-} from "./tails/process-usage.js";
-import { batchOf } from "./tails/surfaces.js";
+} from "./tails/process-usage.ts";
+import { batchOf } from "./tails/surfaces.ts";
 
 const perSurface = 10;
 /**

@@ -8,17 +8,17 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { readAll } from "../../support/cluster/http-client.js";
-import { handOver } from "../../support/cluster/members.js";
-import { briefly, report, until } from "../../support/cluster/poll.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { anyOf } from "../../support/cluster/workload.js";
-import { readersOf } from "./tails/tail-reader.js";
-import type { TailReader } from "./tails/tail-reader.js";
+import { Client } from "../../../src/client/client.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { readAll } from "../../support/cluster/http-client.ts";
+import { handOver } from "../../support/cluster/members.ts";
+import { briefly, report, until } from "../../support/cluster/poll.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { anyOf } from "../../support/cluster/workload.ts";
+import { readersOf } from "./tails/tail-reader.ts";
+import type { TailReader } from "./tails/tail-reader.ts";
 
 const changeCount = Number(process.env["PROGLOG_LEADER_CHANGES"] ?? 4);
 const nodeCount = 3;

@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../support/cluster/harness.js";
-import { shopContent, shopToken } from "../../support/security/provider.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { shopContent, shopToken } from "../../support/security/provider.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
 
 test("a node loads only what its access file needs, and no level hides the audit trail", async () => {
   const directory = mkdtempSync(join(tmpdir(), "proglog-access-"));

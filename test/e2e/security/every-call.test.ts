@@ -7,8 +7,8 @@ import { Client as GrpcClient, status } from "@grpc/grpc-js";
 import type { MethodDefinition, StatusObject } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { ClusterServiceService } from "../../../src/gen/cluster/v1/cluster.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { ClusterServiceService } from "../../../src/gen/cluster/v1/cluster.ts";
 import {
   JobSelection,
   LogService,
@@ -16,22 +16,22 @@ import {
   QueueName,
   SharedCall,
   Record as WireRecord,
-} from "../../../src/gen/log/v1/log.js";
-import { RaftService } from "../../../src/gen/raft/v1/raft.js";
-import type { Route } from "../../../src/http/routes/route-table.js";
-import { routes } from "../../../src/http/routes/routes.js";
-import type { Tables } from "../../../src/kafka/wire/messages.js";
-import { Reader } from "../../../src/kafka/wire/reader.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { shop, shopContent, shopToken } from "../../support/security/provider.js";
-import { tokenOf } from "../../support/security/tokens.js";
-import { tables } from "../../unit/kafka/random-requests.js";
-import { kafkaJs } from "../kafka/kafka-cluster.js";
-import { decodeResponse, encodeRequest, framed } from "../kafka/raw-client.js";
-import { grpcRights, kafkaRights, restRights } from "./call-rights.js";
-import type { Decisions } from "./call-rights.js";
-import { ask, signIn, startGuarded } from "./guarded-cluster.js";
-import type { GuardedCluster } from "./guarded-cluster.js";
+} from "../../../src/gen/log/v1/log.ts";
+import { RaftService } from "../../../src/gen/raft/v1/raft.ts";
+import type { Route } from "../../../src/http/routes/route-table.ts";
+import { routes } from "../../../src/http/routes/routes.ts";
+import type { Tables } from "../../../src/kafka/wire/messages.ts";
+import { Reader } from "../../../src/kafka/wire/reader.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { shop, shopContent, shopToken } from "../../support/security/provider.ts";
+import { tokenOf } from "../../support/security/tokens.ts";
+import { tables } from "../../unit/kafka/random-requests.ts";
+import { kafkaJs } from "../kafka/kafka-cluster.ts";
+import { decodeResponse, encodeRequest, framed } from "../kafka/raw-client.ts";
+import { grpcRights, kafkaRights, restRights } from "./call-rights.ts";
+import type { Decisions } from "./call-rights.ts";
+import { ask, signIn, startGuarded } from "./guarded-cluster.ts";
+import type { GuardedCluster } from "./guarded-cluster.ts";
 
 const log = "payroll";
 /** The key, value and header of the records that nobody here may see. */

@@ -4,12 +4,12 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../src/client/http.js";
-import { Client } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { briefly, deadlineMs, until } from "../../support/cluster/poll.js";
-import { acceptedFor, shopContent, shopToken } from "../../support/security/provider.js";
-import { tokenOf } from "../../support/security/tokens.js";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client } from "../../../src/index.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { briefly, deadlineMs, until } from "../../support/cluster/poll.ts";
+import { acceptedFor, shopContent, shopToken } from "../../support/security/provider.ts";
+import { tokenOf } from "../../support/security/tokens.ts";
 
 type Loop = AsyncIterable<{ text(): string }>;
 

@@ -4,15 +4,15 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { ask } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { savedIn, TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
+import { Client } from "../../../src/client/client.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { ask } from "../../support/cluster/http-client.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { savedIn, TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
 
 type Setup = "nothing" | "a file" | "a file that isn't enforced" | "optional TLS" | "required TLS";
 

@@ -3,17 +3,17 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { startGateway } from "../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../src/agent/options/option-sources.js";
-import { Client, startNode } from "../../../src/index.js";
-import type { Logger } from "../../../src/index.js";
-import type { Tables } from "../../../src/kafka/wire/messages.js";
-import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { tokenOf } from "../../support/security/tokens.js";
-import { tables } from "../../unit/kafka/random-requests.js";
-import { RawClient } from "../kafka/raw-client.js";
+import { startGateway } from "../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../src/agent/options/option-sources.ts";
+import { Client, startNode } from "../../../src/index.ts";
+import type { Logger } from "../../../src/index.ts";
+import type { Tables } from "../../../src/kafka/wire/messages.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { tokenOf } from "../../support/security/tokens.ts";
+import { tables } from "../../unit/kafka/random-requests.ts";
+import { RawClient } from "../kafka/raw-client.ts";
 
 export type GuardedCluster = Awaited<ReturnType<typeof startGuarded>>;
 

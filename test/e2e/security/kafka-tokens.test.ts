@@ -1,10 +1,10 @@
 /** Kafka's clients sign in with JWTs, and renew them while they run. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { acceptedFor, shop, shopContent, shopToken } from "../../support/security/provider.js";
-import { kafkaJs, needPython, outputOf, pythonSources } from "../kafka/kafka-cluster.js";
-import { signIn, startGuarded } from "./guarded-cluster.js";
-import type { GuardedCluster } from "./guarded-cluster.js";
+import { acceptedFor, shop, shopContent, shopToken } from "../../support/security/provider.ts";
+import { kafkaJs, needPython, outputOf, pythonSources } from "../kafka/kafka-cluster.ts";
+import { signIn, startGuarded } from "./guarded-cluster.ts";
+import type { GuardedCluster } from "./guarded-cluster.ts";
 
 let cluster: GuardedCluster;
 /** How long the node accepts each token. */

@@ -5,8 +5,8 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { shopContent } from "../../support/security/provider.js";
-import { startGuarded } from "./guarded-cluster.js";
+import { shopContent } from "../../support/security/provider.ts";
+import { startGuarded } from "./guarded-cluster.ts";
 
 test("findings name the member that differs, and follow a change of its file", async () => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-access-"));

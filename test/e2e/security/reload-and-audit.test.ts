@@ -2,19 +2,19 @@
 import { Client as GrpcClient, Metadata } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.js";
-import { Client } from "../../../src/index.js";
-import type { Tables } from "../../../src/kafka/wire/messages.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { bindings } from "../../../src/wire/bindings.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { forwardedKey } from "../../../src/wire/node-connection.js";
-import { shopContent, shopToken } from "../../support/security/provider.js";
-import { tokenOf } from "../../support/security/tokens.js";
-import { tables } from "../../unit/kafka/random-requests.js";
-import { kafkaJs } from "../kafka/kafka-cluster.js";
-import { ask, signIn, startGuarded } from "./guarded-cluster.js";
-import type { GuardedCluster } from "./guarded-cluster.js";
+import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.ts";
+import { Client } from "../../../src/index.ts";
+import type { Tables } from "../../../src/kafka/wire/messages.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { bindings } from "../../../src/wire/bindings.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { forwardedKey } from "../../../src/wire/node-connection.ts";
+import { shopContent, shopToken } from "../../support/security/provider.ts";
+import { tokenOf } from "../../support/security/tokens.ts";
+import { tables } from "../../unit/kafka/random-requests.ts";
+import { kafkaJs } from "../kafka/kafka-cluster.ts";
+import { ask, signIn, startGuarded } from "./guarded-cluster.ts";
+import type { GuardedCluster } from "./guarded-cluster.ts";
 
 let cluster: GuardedCluster;
 const leaked = { name: "leaked", right: "write", token: "a-leaked-token-for-tests" };

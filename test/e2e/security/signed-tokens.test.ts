@@ -3,13 +3,13 @@ import { once } from "node:events";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { ConsumeRequest, LogClient } from "../../../src/gen/log/v1/log.js";
-import { Client } from "../../../src/index.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { acceptedFor, shopContent, shopToken } from "../../support/security/provider.js";
-import { tokenOf } from "../../support/security/tokens.js";
-import { ask, startGuarded } from "./guarded-cluster.js";
-import type { GuardedCluster } from "./guarded-cluster.js";
+import { ConsumeRequest, LogClient } from "../../../src/gen/log/v1/log.ts";
+import { Client } from "../../../src/index.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { acceptedFor, shopContent, shopToken } from "../../support/security/provider.ts";
+import { tokenOf } from "../../support/security/tokens.ts";
+import { ask, startGuarded } from "./guarded-cluster.ts";
+import type { GuardedCluster } from "./guarded-cluster.ts";
 
 let cluster: GuardedCluster;
 const data = "/logs/chats/data";

@@ -20,15 +20,15 @@ import { promisify } from "node:util";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { read, root } from "../../repo/tidy/tree.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { until } from "../../support/cluster/poll.js";
-import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
-import { useTls } from "../../support/cluster/secrets.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { chromium, openBrowser, whyNoBrowser } from "../../support/browser.js";
+import { read, root } from "../../repo/tidy/tree.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { ownProto, StubClient } from "../../support/cluster/rpc-client.ts";
+import { useTls } from "../../support/cluster/secrets.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { chromium, openBrowser, whyNoBrowser } from "../../support/browser.ts";
 
 const host = "a.example";
 const page = read("docs/operate/security.md");

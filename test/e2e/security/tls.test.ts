@@ -8,15 +8,15 @@ import { join } from "node:path";
 
 import { beforeEach, expect, test } from "vitest";
 
-import { Client } from "../../../src/index.js";
-import type { ClientOptions } from "../../../src/index.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { useTls } from "../../support/cluster/secrets.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { savedIn, TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
+import { Client } from "../../../src/index.ts";
+import type { ClientOptions } from "../../../src/index.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { useTls } from "../../support/cluster/secrets.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { savedIn, TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
 
 const unauthenticated = { code: "unauthenticated", outcome: "not_applied" };
 

@@ -8,18 +8,18 @@ import { promisify } from "node:util";
 import { onTestFailed, onTestFinished } from "vitest";
 import { parse } from "yaml";
 
-import { present } from "../../../src/common/assert.js";
-import { Client } from "../../../src/index.js";
-import { root } from "../../repo/tidy/tree.js";
-import { GatewayProcess } from "../../support/cluster/gateway-process.js";
-import { TestCluster } from "../../support/cluster/harness.js";
-import { report } from "../../support/cluster/poll.js";
-import { useTls } from "../../support/cluster/secrets.js";
-import { cleanEnvironment } from "../../support/environment.js";
-import { installIfOnline } from "../../support/on-demand.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { blocksOf } from "../documents/blocks.js";
+import { present } from "../../../src/common/assert.ts";
+import { Client } from "../../../src/index.ts";
+import { root } from "../../repo/tidy/tree.ts";
+import { GatewayProcess } from "../../support/cluster/gateway-process.ts";
+import { TestCluster } from "../../support/cluster/harness.ts";
+import { report } from "../../support/cluster/poll.ts";
+import { useTls } from "../../support/cluster/secrets.ts";
+import { cleanEnvironment } from "../../support/environment.ts";
+import { installIfOnline } from "../../support/on-demand.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
+import { blocksOf } from "../documents/blocks.ts";
 
 const blocks = ["webhooks", "ship-logs"].flatMap((page) => blocksOf(`docs/guide/${page}.md`));
 

@@ -8,13 +8,13 @@ import { existsSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { TestContext } from "vitest";
 
-import { ask } from "../../support/cluster/http-client.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { skipWithout } from "../../support/needs.js";
-import { bearer, tokenOf } from "../../support/security/tokens.js";
-import { example, startFixture } from "./fixture.js";
+import { ask } from "../../support/cluster/http-client.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { bearer, tokenOf } from "../../support/security/tokens.ts";
+import { example, startFixture } from "./fixture.ts";
 
 const [syslogNg, nginx] = ["/usr/sbin/syslog-ng", "/usr/sbin/nginx"];
 const patiently = { timeout: 60_000, interval: 100 };

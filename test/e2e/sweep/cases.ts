@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-import { raftFileHeaderBytes, scanRaftFile } from "../../../src/storage/raft-log/raft-file.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { olderCopies } from "./sample-node.js";
+import { raftFileHeaderBytes, scanRaftFile } from "../../../src/storage/raft-log/raft-file.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { olderCopies } from "./sample-node.ts";
 
 const damages = ["flip", "zero", "cut", "delete", "older"] as const;
 const blockBytes = 4096;

@@ -8,12 +8,12 @@ import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 
-import { Client, GiveUp } from "../../../src/index.js";
-import { NodeProcess } from "../../support/cluster/harness.js";
-import { briefly, until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { range, roundCount, visibleState } from "./visible-state.js";
-import type { VisibleState } from "./visible-state.js";
+import { Client, GiveUp } from "../../../src/index.ts";
+import { NodeProcess } from "../../support/cluster/harness.ts";
+import { briefly, until } from "../../support/cluster/poll.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { range, roundCount, visibleState } from "./visible-state.ts";
+import type { VisibleState } from "./visible-state.ts";
 
 /** The copies that have the final state. Each is a directory of this name. */
 export const variants = ["stopped", "killed", "backup"] as const;

@@ -13,14 +13,14 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import type { NodeProcess } from "../../support/cluster/harness.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { stride } from "../../support/sample.js";
-import { casesOf } from "./cases.js";
-import type { Case } from "./cases.js";
-import { backupName, clientOf, nodeIn, proglog, SampleNode, variants } from "./sample-node.js";
-import { range, visibleState } from "./visible-state.js";
-import type { VisibleState } from "./visible-state.js";
+import type { NodeProcess } from "../../support/cluster/harness.ts";
+import { report, until } from "../../support/cluster/poll.ts";
+import { stride } from "../../support/sample.ts";
+import { casesOf } from "./cases.ts";
+import type { Case } from "./cases.ts";
+import { backupName, clientOf, nodeIn, proglog, SampleNode, variants } from "./sample-node.ts";
+import { range, visibleState } from "./visible-state.ts";
+import type { VisibleState } from "./visible-state.ts";
 
 const seed = Number(process.env["PROGLOG_SEED"] ?? 1);
 const rounds = Number(process.env["PROGLOG_SWEEP_ROUNDS"] ?? 1);

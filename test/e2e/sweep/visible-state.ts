@@ -1,8 +1,8 @@
 /** Reads everything that a client can see of the node that sample-node.ts builds. */
 import { createHash } from "node:crypto";
 
-import type { Client, ClientLog, KeysPage } from "../../../src/index.js";
-import { until } from "../../support/cluster/poll.js";
+import type { Client, ClientLog, KeysPage } from "../../../src/index.ts";
+import { until } from "../../support/cluster/poll.ts";
 
 /** Each part as text, or the error that reading it gave. */
 export type VisibleState = Record<string, string | { readonly error: string }>;

@@ -1,11 +1,11 @@
 /** The generated reference of the API. `npm run lint` checks that it's up to date. */
 import { expect, test } from "vitest";
 
-import { subjects } from "../../../scripts/api-subjects.js";
-import { commandKeys, optionKeys } from "../../../src/agent/options/options.js";
-import { anchorOf } from "../tidy/links.js";
-import { read } from "../tidy/tree.js";
-import { membersIn } from "./tables.js";
+import { subjects } from "../../../scripts/api-subjects.ts";
+import { commandKeys, optionKeys } from "../../../src/agent/options/options.ts";
+import { anchorOf } from "../tidy/links.ts";
+import { read } from "../tidy/tree.ts";
+import { membersIn } from "./tables.ts";
 
 const index = read("docs/reference/api.md");
 const pageOf = (file: string): string => read(`docs/reference/api/${file}`);

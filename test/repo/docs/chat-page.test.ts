@@ -4,8 +4,8 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test } from "vitest";
 
-import { ManualClock } from "../../unit/client/manual-clock.js";
-import { read } from "../tidy/tree.js";
+import { ManualClock } from "../../unit/client/manual-clock.ts";
+import { read } from "../tidy/tree.ts";
 
 const script = /<script .*>([^]*)<\/script>/.exec(read("docs/guide/chat-streams.md"))?.[1] ?? "";
 

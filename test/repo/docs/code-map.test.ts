@@ -5,7 +5,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { expect, test } from "vitest";
 
-import { read, root } from "../tidy/tree.js";
+import { read, root } from "../tidy/tree.ts";
 
 const pages = ["src/README.md", "docs/internals/code-map.md", "docs/internals/segments.md"];
 const codeMap = pages.map(read).join("\n");

@@ -1,7 +1,7 @@
 /** A decision record is true by itself, so no other record amends it (ADR-0001). */
 import { expect, test } from "vitest";
 
-import { filesUnder, read } from "../tidy/tree.js";
+import { filesUnder, read } from "../tidy/tree.ts";
 
 const records = filesUnder("docs/adr").filter((path) => !path.endsWith("/README.md"));
 

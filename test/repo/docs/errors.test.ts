@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { errorTable } from "../../../src/common/errors.js";
-import { read } from "../tidy/tree.js";
-import { tablesOf } from "./tables.js";
+import { errorTable } from "../../../src/common/errors.ts";
+import { read } from "../tidy/tree.ts";
+import { tablesOf } from "./tables.ts";
 
 /** The names of google.rpc.Code, by number. */
 const grpcNames = [

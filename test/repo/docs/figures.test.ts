@@ -1,8 +1,8 @@
 /** The README's figures are those of docs/internals/performance.md, the bad ones too. */
 import { expect, test } from "vitest";
 
-import { read } from "../tidy/tree.js";
-import { tablesOf } from "./tables.js";
+import { read } from "../tidy/tree.ts";
+import { tablesOf } from "./tables.ts";
 
 const tables = tablesOf("docs/internals/performance.md");
 const readme = read("README.md").replace(/\s+/g, " ");

@@ -6,15 +6,15 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { appendBytesMax, peerMessageBytesMax } from "../../../src/agent/node-core.js";
-import { memoryFor } from "../../../src/agent/options/memory.js";
-import { flagOf, nodeOptions } from "../../../src/agent/options/options.js";
-import { errorLineOf } from "../../../src/cli/proglog/error-line.js";
-import { errorTable, ProglogError } from "../../../src/common/errors.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { read } from "../tidy/tree.js";
-import { rowsUnder } from "./tables.js";
+import { appendBytesMax, peerMessageBytesMax } from "../../../src/agent/node-core.ts";
+import { memoryFor } from "../../../src/agent/options/memory.ts";
+import { flagOf, nodeOptions } from "../../../src/agent/options/options.ts";
+import { errorLineOf } from "../../../src/cli/proglog/error-line.ts";
+import { errorTable, ProglogError } from "../../../src/common/errors.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { read } from "../tidy/tree.ts";
+import { rowsUnder } from "./tables.ts";
 
 const rows = rowsUnder("docs/reference/limits.md", "limit", "at most", "beyond it");
 const options = nodeOptions({}, "host");

@@ -9,7 +9,7 @@ import { join, relative } from "node:path";
 
 import ts from "typescript";
 
-import { root, sourceFiles } from "../tidy/tree.js";
+import { root, sourceFiles } from "../tidy/tree.ts";
 
 const levels: ReadonlySet<string> = new Set(["debug", "info", "warn", "error", "fatal"]);
 

@@ -3,9 +3,9 @@
  */
 import { beforeAll, expect, test } from "vitest";
 
-import { findLogEvents } from "./log-calls.js";
-import type { LogEvent } from "./log-calls.js";
-import { tablesOf } from "./tables.js";
+import { findLogEvents } from "./log-calls.ts";
+import type { LogEvent } from "./log-calls.ts";
+import { tablesOf } from "./tables.ts";
 
 /** Compiling src takes some seconds, and longer on a busy machine. */
 const compileMsMax = 120_000;

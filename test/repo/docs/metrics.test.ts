@@ -1,13 +1,13 @@
 /** Compares the metrics of a node and a gateway with the tables in docs/reference/metrics.md. */
 import { expect, test } from "vitest";
 
-import { boundedGaugeTable } from "../../../src/observability/bounded-gauges.js";
-import { GatewayMetrics, gatewayGaugeTable } from "../../../src/observability/gateway-metrics.js";
-import { Metrics, eventMetrics, gaugeTable } from "../../../src/observability/metrics.js";
-import type { NodeReading } from "../../../src/observability/metrics.js";
-import { promtool, whyNoPrometheus } from "../../deploy/monitoring/promtool.js";
-import { skipWithout } from "../../support/needs.js";
-import { codeIn, rowsUnder } from "./tables.js";
+import { boundedGaugeTable } from "../../../src/observability/bounded-gauges.ts";
+import { GatewayMetrics, gatewayGaugeTable } from "../../../src/observability/gateway-metrics.ts";
+import { Metrics, eventMetrics, gaugeTable } from "../../../src/observability/metrics.ts";
+import type { NodeReading } from "../../../src/observability/metrics.ts";
+import { promtool, whyNoPrometheus } from "../../deploy/monitoring/promtool.ts";
+import { skipWithout } from "../../support/needs.ts";
+import { codeIn, rowsUnder } from "./tables.ts";
 
 const helpOf = (table: Readonly<Record<string, { readonly help: string }>>) =>
   Object.fromEntries(Object.entries(table).map(([name, { help }]) => [name, help]));

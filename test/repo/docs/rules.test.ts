@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
-import { filesUnder, read, root } from "../tidy/tree.js";
+import { filesUnder, read, root } from "../tidy/tree.ts";
 
 /** The number of rules in each family. */
 const families = { E: 17, R: 10, C: 6, P: 9, S: 14, M: 9, Q: 8, T: 3, L: 22, D: 11, B: 4 };

@@ -2,7 +2,7 @@
  * Reads the tables of a Markdown page as cells, for tests that compare a page with the code.
  * Padding and line widths don't matter, so Prettier may reformat the page.
  */
-import { filesUnder, read } from "../tidy/tree.js";
+import { filesUnder, read } from "../tidy/tree.ts";
 
 /** A table: the cells of its header, and those of each row. */
 export interface Table {

@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 
-import { findingTable } from "../../../src/service/explain/types.js";
-import { alertRules } from "../../deploy/monitoring/alerts.js";
-import { read } from "../tidy/tree.js";
+import { findingTable } from "../../../src/service/explain/types.ts";
+import { alertRules } from "../../deploy/monitoring/alerts.ts";
+import { read } from "../tidy/tree.ts";
 
 const page = "docs/troubleshooting.md";
 

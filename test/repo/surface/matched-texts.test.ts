@@ -6,7 +6,7 @@
  */
 import { expect, test } from "vitest";
 
-import { read } from "../tidy/tree.js";
+import { read } from "../tidy/tree.ts";
 
 /** Each row has who depends on the texts, the file in src/ that writes them, and their source. */
 const matchedTexts: [reader: string, file: string, sources: string[]][] = [

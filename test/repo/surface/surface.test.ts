@@ -4,8 +4,8 @@
  */
 import { beforeAll, expect, test } from "vitest";
 
-import { openApi } from "../../../src/http/routes/routes.js";
-import { exportsReader } from "./exports.js";
+import { openApi } from "../../../src/http/routes/routes.ts";
+import { exportsReader } from "./exports.ts";
 
 const entries = {
   proglog: "src/index.ts",

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 
-import { filesUnder, read } from "./tree.js";
+import { filesUnder, read } from "./tree.ts";
 
 const stated = ["queues", "cleaning", "bucket"]
   .flatMap((folder) => filesUnder(`src/service/${folder}`))

@@ -1,16 +1,16 @@
 /** Tests that src keeps to its layers, and that the check finds violations. */
 import { describe, expect, test } from "vitest";
 
-import { codeIn, rowsUnder } from "../docs/tables.js";
+import { codeIn, rowsUnder } from "../docs/tables.ts";
 import {
   findForbiddenImports,
   findTransportPolicy,
   findCycles,
   findFeatureImports,
   layers,
-} from "./layers.js";
-import { findOldReleases } from "./old-releases.js";
-import { filesUnder, read } from "./tree.js";
+} from "./layers.ts";
+import { findOldReleases } from "./old-releases.ts";
+import { filesUnder, read } from "./tree.ts";
 
 const files = filesUnder("src")
   .filter((path) => /\.tsx?$/.test(path))
@@ -50,37 +50,37 @@ test("src/README.md lists each module with its layer", () => {
 
 describe("the check", () => {
   test.each([
-    ["a higher layer", "src/raft/a.ts", 'import { x } from "../replica/x.js";'],
-    ["the same layer", "src/http/a.ts", 'import { x } from "../rpc/x.js";'],
-    ["a type of the same layer", "src/raft/a.ts", 'import type { X } from "../storage/x.js";'],
-    ["a re-export", "src/common/a.ts", 'export * from "../raft/x.js";'],
-    ["an import()", "src/common/a.ts", 'const x = await import("../raft/x.js");'],
-    ["an import() type", "src/common/a.ts", 'let x: import("../raft/x.js").X;'],
-    ["a module outside the allowed ones", "src/client/a.ts", 'import "../service/api.js";'],
-    ["the client in a service", "src/service/a.ts", 'import "../client/client.js";'],
+    ["a higher layer", "src/raft/a.ts", 'import { x } from "../replica/x.ts";'],
+    ["the same layer", "src/http/a.ts", 'import { x } from "../rpc/x.ts";'],
+    ["a type of the same layer", "src/raft/a.ts", 'import type { X } from "../storage/x.ts";'],
+    ["a re-export", "src/common/a.ts", 'export * from "../raft/x.ts";'],
+    ["an import()", "src/common/a.ts", 'const x = await import("../raft/x.ts");'],
+    ["an import() type", "src/common/a.ts", 'let x: import("../raft/x.ts").X;'],
+    ["a module outside the allowed ones", "src/client/a.ts", 'import "../service/api.ts";'],
+    ["the client in a service", "src/service/a.ts", 'import "../client/client.ts";'],
     ["a Node module in the core", "src/raft/a.ts", 'import { Buffer } from "node:buffer";'],
     ["gRPC in a service", "src/service/a.ts", 'import "@grpc/grpc-js";'],
     ["a package in the state machine", "src/state-machine/a.ts", 'import "fast-check";'],
     ["node:fs outside the disk port", "src/http/a.ts", 'import "node:fs/promises";'],
     ["node:fs elsewhere in storage", "src/storage/a.ts", 'import "node:fs";'],
-    ["the real clock", "src/replica/a.ts", 'import "../common/system.js";'],
-    ["a file outside src", "src/cli/a.ts", 'import "../../test/x.js";'],
+    ["the real clock", "src/replica/a.ts", 'import "../common/system.ts";'],
+    ["a file outside src", "src/cli/a.ts", 'import "../../test/x.ts";'],
   ])("reports %s", (_what, path, text) => {
     expect(findForbiddenImports([{ path, text }])).toHaveLength(1);
   });
 
   test.each([
-    ["a lower layer", "src/replica/a.ts", 'import { x } from "../raft/x.js";'],
-    ["the same module", "src/raft/a.ts", 'import { x } from "./x.js";'],
+    ["a lower layer", "src/replica/a.ts", 'import { x } from "../raft/x.ts";'],
+    ["the same module", "src/raft/a.ts", 'import { x } from "./x.ts";'],
     ["the disk port's own file system", "src/storage/disk/node-disk.ts", 'import "node:fs";'],
-    ["a file directly under src", "src/index.ts", 'export { x } from "./agent/x.js";'],
+    ["a file directly under src", "src/index.ts", 'export { x } from "./agent/x.ts";'],
   ])("allows %s", (_what, path, text) => {
     expect(findForbiddenImports([{ path, text }])).toEqual([]);
   });
 
   test("reports the features that the core imports, but not those that features import", () => {
-    const core = { path: "src/http/a.ts", text: 'import "./queues/b.js"; import "./keys.js";' };
-    const feature = { path: "src/http/queues/b.ts", text: 'import "../keys/c.js";' };
+    const core = { path: "src/http/a.ts", text: 'import "./queues/b.ts"; import "./keys.ts";' };
+    const feature = { path: "src/http/queues/b.ts", text: 'import "../keys/c.ts";' };
     expect(findFeatureImports([core, feature])).toEqual(["src/http/a.ts: queues"]);
   });
 
@@ -98,14 +98,14 @@ describe("the check", () => {
   });
 
   test("rejects a module without a layer", () => {
-    const file = { path: "src/cli/a.ts", text: 'import "../unknown/x.js";' };
+    const file = { path: "src/cli/a.ts", text: 'import "../unknown/x.ts";' };
     expect(() => findForbiddenImports([file])).toThrow("has no layer");
   });
 
   test("reports a cycle made of type imports", () => {
     const cycle = [
-      { path: "src/raft/a.ts", text: 'import type { B } from "./b.js";' },
-      { path: "src/raft/b.ts", text: 'import type { A } from "./a.js";' },
+      { path: "src/raft/a.ts", text: 'import type { B } from "./b.ts";' },
+      { path: "src/raft/b.ts", text: 'import type { A } from "./a.ts";' },
     ];
     expect(findCycles(cycle)).toEqual(["src/raft/a.ts -> src/raft/b.ts -> src/raft/a.ts"]);
   });

@@ -151,7 +151,7 @@ const restrictions: readonly Restriction[] = [
     reason: "all other code uses the bucket port",
   },
   {
-    imports: /(^|\/)common\/system\.js$/,
+    imports: /(^|\/)common\/system\.ts$/,
     allowedIn: (path) =>
       within("src/agent/", "src/cli/", "src/client/", "src/testing/test-cluster.ts")(path) ||
       moduleOf(path) === top,
@@ -177,7 +177,7 @@ export function importsOf(file: SourceFile): string[] {
 }
 
 function targetOf(path: string, specifier: string): string {
-  return posix.join(posix.dirname(path), specifier).replace(/\.js$/, ".ts");
+  return posix.join(posix.dirname(path), specifier);
 }
 
 function layerOf(module: string): number {

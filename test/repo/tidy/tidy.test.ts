@@ -8,9 +8,9 @@ import { join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
-import config, { stages } from "../../../vitest.config.js";
-import { brokenLinks, isSourceTour, linksOf } from "./links.js";
-import { filesUnder, read, root, sourceFiles } from "./tree.js";
+import config, { stages } from "../../../vitest.config.ts";
+import { brokenLinks, isSourceTour, linksOf } from "./links.ts";
+import { filesUnder, read, root, sourceFiles } from "./tree.ts";
 
 const columnsMax = 100;
 const textFile = /(\.(tsx?|js|mjs|cjs|json|md|ya?ml|proto|sh|txt|tpl|html|css)|Dockerfile|\/run)$/;

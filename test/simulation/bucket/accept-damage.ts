@@ -2,13 +2,13 @@
  * After a bucket has decayed, an operator runs `logs accept-damage --force` on every log, while
  * leaders die. A dry run gives up nothing, and a real one only records of decayed evicted segments.
  */
-import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
-import type { Ledger } from "../model/ledger.js";
-import type { World } from "../world.js";
-import type { BackgroundWriter } from "./background-writer.js";
-import type { BucketRun } from "./bucket-run.js";
-import type { Source } from "./restores.js";
+import { allSegments } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { SegmentRef } from "../../../src/storage/commit-log/segment.ts";
+import type { Ledger } from "../model/ledger.ts";
+import type { World } from "../world.ts";
+import type { BackgroundWriter } from "./background-writer.ts";
+import type { BucketRun } from "./bucket-run.ts";
+import type { Source } from "./restores.ts";
 
 interface GivingUpParts {
   readonly world: World;

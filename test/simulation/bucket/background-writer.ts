@@ -1,16 +1,16 @@
 /** A program that keeps a cluster uploading, after the programs of the model have ended. */
-import { InternalClient } from "../../../src/client/client.js";
-import type { Client } from "../../../src/client/client.js";
-import type { AcceptDamageOptions } from "../../../src/client/core/damage.js";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
-import type { DamageReport } from "../../../src/common/api/damage.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
-import type { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { World } from "../world.js";
+import { InternalClient } from "../../../src/client/client.ts";
+import type { Client } from "../../../src/client/client.ts";
+import type { AcceptDamageOptions } from "../../../src/client/core/damage.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import type { DamageReport } from "../../../src/common/api/damage.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";
+import type { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { World } from "../world.ts";
 
 export const backgroundLog = "chronicle";
 

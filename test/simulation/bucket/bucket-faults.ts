@@ -2,13 +2,13 @@
  * What goes wrong with the bucket: single requests, outages for one node or for all, and objects
  * that are damaged while their segments are still on the disks.
  */
-import { allSegments, isLocal } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { BucketRequest, BucketVerdict } from "../../../src/testing/bucket/simulated-bucket.js";
-import type { World } from "../world.js";
-import type { BucketPlan } from "./plan.js";
-import type { SharedStore } from "./shared-store.js";
+import { allSegments, isLocal } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { BucketRequest, BucketVerdict } from "../../../src/testing/bucket/simulated-bucket.ts";
+import type { World } from "../world.ts";
+import type { BucketPlan } from "./plan.ts";
+import type { SharedStore } from "./shared-store.ts";
 
 /** Share of the requests of a restore or of a later cluster that fail. */
 const guestFaultRate = 0.02;

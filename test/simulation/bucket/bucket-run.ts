@@ -3,25 +3,25 @@
  * faults, the backup must catch up and every orphan must go. Then come the restores: from the
  * bucket as it was at a random step of the faults, and in some seeds beside the living original.
  */
-import { sleep } from "../../../src/common/clock.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
-import type { Input } from "../../../src/state-machine/state-machine.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { readHeader } from "../../../src/storage/frame.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Ledger } from "../model/ledger.js";
-import type { World } from "../world.js";
-import { BucketFaults } from "./bucket-faults.js";
-import { ClusterObjects } from "./cluster-objects.js";
-import { Copy } from "./copy.js";
-import { decay } from "./object-loss.js";
-import type { BucketPlan, Mishap } from "./plan.js";
-import { RestoredCluster } from "./restored-cluster.js";
-import type { RestoredClusterParts } from "./restored-cluster.js";
-import { Restores } from "./restores.js";
-import type { StillSource } from "./restores.js";
-import { SharedStore } from "./shared-store.js";
+import { sleep } from "../../../src/common/clock.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import type { Input } from "../../../src/state-machine/state-machine.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { readHeader } from "../../../src/storage/frame.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Ledger } from "../model/ledger.ts";
+import type { World } from "../world.ts";
+import { BucketFaults } from "./bucket-faults.ts";
+import { ClusterObjects } from "./cluster-objects.ts";
+import { Copy } from "./copy.ts";
+import { decay } from "./object-loss.ts";
+import type { BucketPlan, Mishap } from "./plan.ts";
+import { RestoredCluster } from "./restored-cluster.ts";
+import type { RestoredClusterParts } from "./restored-cluster.ts";
+import { Restores } from "./restores.ts";
+import type { StillSource } from "./restores.ts";
+import { SharedStore } from "./shared-store.ts";
 
 /** As it is before any run watches it. */
 const plainApply = Reflect.get(StateMachine.prototype, "apply");

@@ -4,15 +4,15 @@
  * has had since then, unless a rewrite made that segment, and it was never evicted or in a base. No
  * request may remove one of them, and no entry may name one that is gone.
  */
-import { segmentOfObject } from "../../../src/storage/bucket/objects.js";
-import { allSegments, emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { BaseRow, Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import type { SegmentId } from "../../../src/storage/commit-log/segment-ref.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { World } from "../world.js";
-import { baseFolderOf, journalEntriesOf, reachOf } from "./contents.js";
-import type { SharedStore } from "./shared-store.js";
+import { segmentOfObject } from "../../../src/storage/bucket/objects.ts";
+import { allSegments, emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { BaseRow, Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import type { SegmentId } from "../../../src/storage/commit-log/segment-ref.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { World } from "../world.ts";
+import { baseFolderOf, journalEntriesOf, reachOf } from "./contents.ts";
+import type { SharedStore } from "./shared-store.ts";
 
 export class ClusterObjects {
   /** Empty once the cluster is lost. */

@@ -1,10 +1,10 @@
 /** Reads names and objects by docs/internals/formats.md, without the code under test. */
 import { crc32 } from "node:zlib";
 
-import type { BaseRow } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
-import type { SimulatedStore } from "../../../src/testing/bucket/simulated-bucket.js";
-import { plainOf } from "../durable-image.js";
+import type { BaseRow } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { SegmentRef } from "../../../src/storage/commit-log/segment.ts";
+import type { SimulatedStore } from "../../../src/testing/bucket/simulated-bucket.ts";
+import { plainOf } from "../durable-image.ts";
 
 export function baseFolderOf({ index, term }: BaseRow): string {
   return `bases/${String(index).padStart(20, "0")}-${term}/`;

@@ -6,21 +6,21 @@
  * histories, but whatever it returns is one of them at one entry. Once the copy's objects are
  * deleted, the original's backup must catch up, and a restore must give its records.
  */
-import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import type { StateMachine } from "../../../src/state-machine/state-machine.js";
-import { allSegments } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { World } from "../world.js";
-import { backgroundLog, BackgroundWriter } from "./background-writer.js";
-import type { BucketRun } from "./bucket-run.js";
-import { concerns } from "./expected-failures.js";
-import { killLeader } from "./object-loss.js";
-import type { Restores } from "./restores.js";
-import { copyPrefix } from "./shared-store.js";
+import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import type { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import { allSegments } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { World } from "../world.ts";
+import { backgroundLog, BackgroundWriter } from "./background-writer.ts";
+import type { BucketRun } from "./bucket-run.ts";
+import { concerns } from "./expected-failures.ts";
+import { killLeader } from "./object-loss.ts";
+import type { Restores } from "./restores.ts";
+import { copyPrefix } from "./shared-store.ts";
 
 export class Copy {
   readonly #world: World;

@@ -1,7 +1,7 @@
 /** Which failures of a restore an object explains, if that object is damaged or gone. */
-import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { journalEntriesOf } from "./contents.js";
+import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { journalEntriesOf } from "./contents.ts";
 
 /** True if the error names the object, or says that what the object had is missing. */
 export function concerns(error: Error, key: string, clusterId: string): boolean {

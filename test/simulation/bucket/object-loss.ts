@@ -7,13 +7,13 @@
  * - The backup stays broken only if an evicted segment has lost its object, and only until an
  *   operator gives up its records (accept-damage.ts).
  */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { Ledger } from "../model/ledger.js";
-import type { World } from "../world.js";
-import { giveUp, lostSegments } from "./accept-damage.js";
-import { BackgroundWriter } from "./background-writer.js";
-import type { BucketRun } from "./bucket-run.js";
-import type { Restores } from "./restores.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { Ledger } from "../model/ledger.ts";
+import type { World } from "../world.ts";
+import { giveUp, lostSegments } from "./accept-damage.ts";
+import { BackgroundWriter } from "./background-writer.ts";
+import type { BucketRun } from "./bucket-run.ts";
+import type { Restores } from "./restores.ts";
 
 export async function decay(
   world: World,

@@ -1,7 +1,7 @@
 /** What a seed decides for the bucket: its faults, and limits that a short run reaches. */
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { Plan } from "../plan.js";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { Plan } from "../plan.ts";
 
 export interface BucketPlan {
   readonly latencyMsMax: number;

@@ -2,19 +2,19 @@
  * The cluster of one node that a restore or a recovery has founded. It runs on a network of its
  * own, must put its objects in order, and must serve the records that it has started with.
  */
-import { ProglogError } from "../../../src/common/errors.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { isTrimmedError } from "../../../src/storage/commit-log/trimmed.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { World } from "../world.js";
-import { ClusterObjects } from "./cluster-objects.js";
-import { logsOf, recordsIn } from "./restored.js";
-import type { HeldRecord } from "./restored.js";
-import type { SharedStore } from "./shared-store.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { isTrimmedError } from "../../../src/storage/commit-log/trimmed.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { World } from "../world.ts";
+import { ClusterObjects } from "./cluster-objects.ts";
+import { logsOf, recordsIn } from "./restored.ts";
+import type { HeldRecord } from "./restored.ts";
+import type { SharedStore } from "./shared-store.ts";
 
 export interface RestoredClusterParts {
   readonly name: string;

@@ -4,14 +4,14 @@
  */
 import { isDeepStrictEqual } from "node:util";
 
-import { decodeBatch } from "../../../src/common/record.js";
-import type { RecordBatch } from "../../../src/common/record.js";
-import type { Checkpoint, LogState } from "../../../src/storage/checkpoint/checkpoint.js";
-import { batchesIn } from "../../../src/storage/commit-log/cleaning/compacted-frames.js";
-import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
-import { frameBytesOf, readHeader } from "../../../src/storage/frame.js";
-import type { Ledger, TrueRecord } from "../model/ledger.js";
-import { kindOf, valueOf } from "../model/removal/names.js";
+import { decodeBatch } from "../../../src/common/record.ts";
+import type { RecordBatch } from "../../../src/common/record.ts";
+import type { Checkpoint, LogState } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { batchesIn } from "../../../src/storage/commit-log/cleaning/compacted-frames.ts";
+import type { SegmentRef } from "../../../src/storage/commit-log/segment.ts";
+import { frameBytesOf, readHeader } from "../../../src/storage/frame.ts";
+import type { Ledger, TrueRecord } from "../model/ledger.ts";
+import { kindOf, valueOf } from "../model/removal/names.ts";
 
 export interface HeldRecord extends Pick<TrueRecord, "offset" | "key" | "kind"> {
   /** Its offset, key, time and value. */

@@ -3,31 +3,31 @@
  * original there. It may fail only for a time that the backup doesn't have, or with an error
  * about an object that was spoiled, or deleted meanwhile.
  */
-import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.js";
-import { BucketCalls } from "../../../src/restore/bucket/bucket-calls.js";
-import { checkBucket } from "../../../src/restore/bucket/check-bucket.js";
-import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
-import type { RestoredFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
-import { recover } from "../../../src/restore/recover.js";
-import { isLocal } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
-import { baseName } from "../../../src/storage/bucket/objects.js";
-import type { BaseId } from "../../../src/storage/bucket/objects.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { toolOn } from "../disaster-recovery/offline-tool.js";
-import { wholeBytes } from "../durable-image.js";
-import type { Ledger } from "../model/ledger.js";
-import type { World } from "../world.js";
-import { journalEntriesOf, reachOf, storedBytes } from "./contents.js";
-import { concerns } from "./expected-failures.js";
-import type { RestoredClusterParts } from "./restored-cluster.js";
-import { differenceOf, heldRecords, logsOf } from "./restored.js";
-import type { SharedStore } from "./shared-store.js";
+import { UnreachableTime } from "../../../src/restore/bucket/backup-catalog.ts";
+import { BucketCalls } from "../../../src/restore/bucket/bucket-calls.ts";
+import { checkBucket } from "../../../src/restore/bucket/check-bucket.ts";
+import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.ts";
+import type { RestoredFromBucket } from "../../../src/restore/bucket/restore-from-bucket.ts";
+import { recover } from "../../../src/restore/recover.ts";
+import { isLocal } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { SegmentRef } from "../../../src/storage/commit-log/segment.ts";
+import { baseName } from "../../../src/storage/bucket/objects.ts";
+import type { BaseId } from "../../../src/storage/bucket/objects.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { toolOn } from "../disaster-recovery/offline-tool.ts";
+import { wholeBytes } from "../durable-image.ts";
+import type { Ledger } from "../model/ledger.ts";
+import type { World } from "../world.ts";
+import { journalEntriesOf, reachOf, storedBytes } from "./contents.ts";
+import { concerns } from "./expected-failures.ts";
+import type { RestoredClusterParts } from "./restored-cluster.ts";
+import { differenceOf, heldRecords, logsOf } from "./restored.ts";
+import type { SharedStore } from "./shared-store.ts";
 
 /** The original cluster after one of its entries. */
 export interface Past {

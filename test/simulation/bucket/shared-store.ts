@@ -2,15 +2,15 @@
  * A store, and the clusters that use it. Nobody changes an object outside the folders of their own
  * cluster, although other objects lie close by.
  */
-import type { Clock } from "../../../src/common/clock.js";
-import type { Bucket } from "../../../src/storage/bucket/bucket.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../src/testing/bucket/simulated-bucket.js";
-import type { BucketRequest, BucketVerdict } from "../../../src/testing/bucket/simulated-bucket.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { World } from "../world.js";
-import type { ClusterObjects } from "./cluster-objects.js";
-import { bucketAddress } from "./plan.js";
+import type { Clock } from "../../../src/common/clock.ts";
+import type { Bucket } from "../../../src/storage/bucket/bucket.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../../src/testing/bucket/simulated-bucket.ts";
+import type { BucketRequest, BucketVerdict } from "../../../src/testing/bucket/simulated-bucket.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { World } from "../world.ts";
+import type { ClusterObjects } from "./cluster-objects.ts";
+import { bucketAddress } from "./plan.ts";
 
 const ownKey = /^([\da-f-]{36})\/(?:segments|journal|bases|markers|probes)\//;
 

@@ -6,32 +6,32 @@
  * and the model's checks cover both clusters as one history. bucket/restores.ts checks restores to
  * an earlier time.
  */
-import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.js";
-import { recover } from "../../../src/restore/recover.js";
-import { restore } from "../../../src/restore/restore.js";
-import { present } from "../../../src/common/assert.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { BootstrapParts } from "../../../src/restore/bootstrap.js";
-import { ClusterBackups, checkpointIn } from "../../../src/service/logs/cluster-backups.js";
-import type { BackupReader } from "../../../src/storage/backup-file.js";
-import { isLocal } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
-import type { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { storedBytes } from "../bucket/contents.js";
-import { differenceOf } from "../bucket/restored.js";
-import { durableImage, wholeBytes } from "../durable-image.js";
-import type { Ledger } from "../model/ledger.js";
-import { readerOf } from "../model/removal/backups.js";
-import { SimulatedCaller } from "../programs/caller.js";
-import type { World } from "../world.js";
-import { toolOn } from "./offline-tool.js";
-import type { RecoveryMethod } from "./plan.js";
+import { restoreFromBucket } from "../../../src/restore/bucket/restore-from-bucket.ts";
+import { recover } from "../../../src/restore/recover.ts";
+import { restore } from "../../../src/restore/restore.ts";
+import { present } from "../../../src/common/assert.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { BootstrapParts } from "../../../src/restore/bootstrap.ts";
+import { ClusterBackups, checkpointIn } from "../../../src/service/logs/cluster-backups.ts";
+import type { BackupReader } from "../../../src/storage/backup-file.ts";
+import { isLocal } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { SegmentRef } from "../../../src/storage/commit-log/segment.ts";
+import type { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { storedBytes } from "../bucket/contents.ts";
+import { differenceOf } from "../bucket/restored.ts";
+import { durableImage, wholeBytes } from "../durable-image.ts";
+import type { Ledger } from "../model/ledger.ts";
+import { readerOf } from "../model/removal/backups.ts";
+import { SimulatedCaller } from "../programs/caller.ts";
+import type { World } from "../world.ts";
+import { toolOn } from "./offline-tool.ts";
+import type { RecoveryMethod } from "./plan.ts";
 
 const intervalMs = 100;
 const backupTimeoutMs = 10_000;

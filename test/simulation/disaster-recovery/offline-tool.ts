@@ -1,10 +1,10 @@
 /** The ports of a command that works on a disk while no node runs. */
-import type { Random } from "../../../src/common/random.js";
-import type { BootstrapParts } from "../../../src/restore/bootstrap.js";
-import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { World } from "../world.js";
+import type { Random } from "../../../src/common/random.ts";
+import type { BootstrapParts } from "../../../src/restore/bootstrap.ts";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { World } from "../world.ts";
 
 export function toolOn(
   world: World,

@@ -1,7 +1,7 @@
 /** The part of a seed's plan that covers the restores and recoveries of its cluster. */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { spoilingClasses } from "../plan.js";
-import type { Plan } from "../plan.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { spoilingClasses } from "../plan.ts";
+import type { Plan } from "../plan.ts";
 
 /** A restore from a backup file or from the bucket, or a recovery from one node's disk. */
 export type RecoveryMethod = "file" | "bucket" | "recovery";

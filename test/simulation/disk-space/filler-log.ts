@@ -4,12 +4,12 @@
  */
 import { createHash } from "node:crypto";
 
-import type { Scene } from "../model/feature.js";
-import type { Program } from "../model/program.js";
-import { backUp } from "../model/removal/backups.js";
-import type { Erasures } from "../model/removal/erasures.js";
-import { personKey } from "../model/removal/names.js";
-import { fillerLogSize } from "./plan.js";
+import type { Scene } from "../model/feature.ts";
+import type { Program } from "../model/program.ts";
+import { backUp } from "../model/removal/backups.ts";
+import type { Erasures } from "../model/removal/erasures.ts";
+import { personKey } from "../model/removal/names.ts";
+import { fillerLogSize } from "./plan.ts";
 
 const name = "ballast";
 /** Far from the numbers of other people. */

@@ -2,9 +2,9 @@
  * Disks that are as small as docs/operate/storage.md allows: the records, two more segments, and a
  * fixed amount for everything else. One log fills most of them (filler-log.ts).
  */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { spoilingClasses } from "../plan.js";
-import type { FaultClass, Plan } from "../plan.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { spoilingClasses } from "../plan.ts";
+import type { FaultClass, Plan } from "../plan.ts";
 
 const kibibyte = 1024;
 const segmentBytes = 128 * kibibyte;

@@ -6,11 +6,11 @@
  * size of the disk shows whether such files give way. A power cut may bring deleted files back, so
  * those that are replaced when a node starts don't count either.
  */
-import { incomingDirectory } from "../../../src/replica/snapshot/incoming-segments.js";
-import { SimulatedDirectory, SimulatedInode } from "../../../src/testing/simulated/file-system.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { World } from "../world.js";
-import { extraSegmentsMax } from "./plan.js";
+import { incomingDirectory } from "../../../src/replica/snapshot/incoming-segments.ts";
+import { SimulatedDirectory, SimulatedInode } from "../../../src/testing/simulated/file-system.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { World } from "../world.ts";
+import { extraSegmentsMax } from "./plan.ts";
 
 interface Version {
   readonly file: SimulatedInode;

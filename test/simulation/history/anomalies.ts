@@ -4,8 +4,8 @@
  * An anomaly names the kind of violation that the checker must find. `tell` returns undefined if
  * the history has no place for the anomaly. `pick` chooses one of several places.
  */
-import type { AppendAttempt, FinalLog, History, ReadOperation } from "./history.js";
-import type { ViolationKind } from "./violations.js";
+import type { AppendAttempt, FinalLog, History, ReadOperation } from "./history.ts";
+import type { ViolationKind } from "./violations.ts";
 
 export interface Anomaly {
   readonly name: string;

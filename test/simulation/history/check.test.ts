@@ -5,9 +5,9 @@
 import { property, assert as assertProperty, integer } from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { anomalies } from "./anomalies.js";
-import { check } from "./check.js";
-import { HistoryRecorder, historyFrom, textOf } from "./history.js";
+import { anomalies } from "./anomalies.ts";
+import { check } from "./check.ts";
+import { HistoryRecorder, historyFrom, textOf } from "./history.ts";
 import type {
   AppendAttempt,
   AppendOutcome,
@@ -15,10 +15,10 @@ import type {
   History,
   ReadOperation,
   ReadResult,
-} from "./history.js";
-import { RandomHistory } from "./random-history.js";
-import { Chance } from "./random.js";
-import type { Violation, ViolationKind } from "./violations.js";
+} from "./history.ts";
+import { RandomHistory } from "./random-history.ts";
+import { Chance } from "./random.ts";
+import type { Violation, ViolationKind } from "./violations.ts";
 
 function held(...values: readonly string[]): FinalLog["records"] {
   return values.map((value, offset) => ({ offset, value }));

@@ -18,12 +18,12 @@
  *
  * The check is a pure function. It takes O(n log n) in the number of operations and records.
  */
-import type { FinalLog, History, ReadOperation } from "./history.js";
-import { checkOrder } from "./order.js";
-import { nameOf, nameOfRead, quote, Violations } from "./violations.js";
-import type { Violation } from "./violations.js";
-import { logicalWrites } from "./writes.js";
-import type { LogicalWrite, Writes } from "./writes.js";
+import type { FinalLog, History, ReadOperation } from "./history.ts";
+import { checkOrder } from "./order.ts";
+import { nameOf, nameOfRead, quote, Violations } from "./violations.ts";
+import type { Violation } from "./violations.ts";
+import { logicalWrites } from "./writes.ts";
+import type { LogicalWrite, Writes } from "./writes.ts";
 
 /**
  * Returns the violations in a history, a few of each kind. The list is empty if all is well.

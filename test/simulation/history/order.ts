@@ -6,10 +6,10 @@
  * that end, and a linearizable miss must not return a lower one. docs/internals/checker.md explains
  * why these checks are enough. They take two sorts and one pass.
  */
-import type { AppendAttempt, History, ReadOperation } from "./history.js";
-import { nameOf, nameOfRead } from "./violations.js";
-import type { Violations } from "./violations.js";
-import type { LogicalWrite } from "./writes.js";
+import type { AppendAttempt, History, ReadOperation } from "./history.ts";
+import { nameOf, nameOfRead } from "./violations.ts";
+import type { Violations } from "./violations.ts";
+import type { LogicalWrite } from "./writes.ts";
 
 /** Proof that the log had reached `endOffset`, exclusive, at a time. */
 interface Proof {

@@ -5,8 +5,8 @@
  * Attempts may take effect long after their client gave up, or stay unanswered. They may be retried
  * as the same logical write, have a condition, or be a batch. One seed decides everything.
  */
-import type { AppendAttempt, AppendOutcome, FinalLog, History, ReadOperation } from "./history.js";
-import { randomOf } from "./random.js";
+import type { AppendAttempt, AppendOutcome, FinalLog, History, ReadOperation } from "./history.ts";
+import { randomOf } from "./random.ts";
 
 /** Something that happens at one moment. */
 interface Moment {

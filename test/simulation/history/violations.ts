@@ -4,7 +4,7 @@
  * One fault often has thousands of consequences. So the list keeps a few of each kind and counts
  * the rest, and no kind hides another.
  */
-import type { AppendAttempt, ReadOperation } from "./history.js";
+import type { AppendAttempt, ReadOperation } from "./history.ts";
 
 export type ViolationKind =
   /** The history is invalid, which is a fault of the test itself. */

@@ -7,9 +7,9 @@
  *
  * Invariant: a value belongs to only one write. Otherwise the history is malformed.
  */
-import type { AppendAttempt } from "./history.js";
-import { nameOf, quote } from "./violations.js";
-import type { Violations } from "./violations.js";
+import type { AppendAttempt } from "./history.ts";
+import { nameOf, quote } from "./violations.ts";
+import type { Violations } from "./violations.ts";
 
 export interface LogicalWrite {
   /** In the order in which they began. Never empty. */

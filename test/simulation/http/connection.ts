@@ -7,15 +7,15 @@
  */
 import { Duplex } from "node:stream";
 
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { httpOptions } from "../../../src/agent/options/gateway-options.js";
-import { assert } from "../../../src/common/assert.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { HttpServer } from "../../../src/http/server.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { SimulatedStream } from "../../../src/testing/simulated/stream.js";
-import type { StreamParts } from "../../../src/testing/simulated/stream.js";
-import type { World } from "../world.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { httpOptions } from "../../../src/agent/options/gateway-options.ts";
+import { assert } from "../../../src/common/assert.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { HttpServer } from "../../../src/http/server.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { SimulatedStream } from "../../../src/testing/simulated/stream.ts";
+import type { StreamParts } from "../../../src/testing/simulated/stream.ts";
+import type { World } from "../world.ts";
 
 /** A link that loses messages also cuts answers off at any byte, as a proxy can. */
 const breaksPerLoss = 3;

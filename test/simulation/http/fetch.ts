@@ -5,10 +5,10 @@
 import { request } from "node:http";
 import type { IncomingMessage } from "node:http";
 
-import { assert } from "../../../src/common/assert.js";
-import type { StreamParts } from "../../../src/testing/simulated/stream.js";
-import type { World } from "../world.js";
-import { connect } from "./connection.js";
+import { assert } from "../../../src/common/assert.ts";
+import type { StreamParts } from "../../../src/testing/simulated/stream.ts";
+import type { World } from "../world.ts";
+import { connect } from "./connection.ts";
 
 const redirectsMax = 20;
 

@@ -6,15 +6,15 @@
  * Some runs first have a load that is only slow, at idle nodes. The client must hold none of it
  * back (rule R-Q8).
  */
-import type { Client } from "../../../src/client/client.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { goodLink } from "../../../src/testing/simulated/network.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Plan } from "../plan.js";
-import type { World } from "../world.js";
-import { steadyClient } from "./steady-work.js";
+import type { Client } from "../../../src/client/client.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { goodLink } from "../../../src/testing/simulated/network.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Plan } from "../plan.ts";
+import type { World } from "../world.ts";
+import { steadyClient } from "./steady-work.ts";
 
 const logName = "burst";
 const burstMs = 8000;

@@ -1,9 +1,9 @@
 /**
  * Followers soon abandon a leader whose process has crashed, and keep one that is alive (R-E17).
  */
-import { sleep } from "../../../src/common/clock.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { World } from "../world.js";
+import { sleep } from "../../../src/common/clock.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { World } from "../world.ts";
 
 /** Runs on a cluster that is whole and at rest, and leaves it so. */
 export async function crashLeader(world: World, clock: SimulatedProcess): Promise<void> {

@@ -3,16 +3,16 @@
  * combination of full, slow or hung disks, a backlog of rewrites and cut links. Whatever the load
  * is, work must go on within 5 s, and the leadership must then settle.
  */
-import type { Client } from "../../../src/client/client.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Plan } from "../plan.js";
-import type { World } from "../world.js";
-import { crashLeader } from "./crashed-leader.js";
-import { steadyClient } from "./steady-work.js";
+import type { Client } from "../../../src/client/client.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Plan } from "../plan.ts";
+import type { World } from "../world.ts";
+import { crashLeader } from "./crashed-leader.ts";
+import { steadyClient } from "./steady-work.ts";
 
 const promisedMs = 5000;
 /** The leader may change for this long. The check then goes on for as long again. */

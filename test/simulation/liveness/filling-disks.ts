@@ -3,15 +3,15 @@
  * enlarges disks and moves the lead, in any order. The cluster must go on reading and backing up,
  * and in the end, deleting records must let appends go on.
  */
-import type { Client } from "../../../src/client/client.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Plan } from "../plan.js";
-import type { World } from "../world.js";
-import { steadyClient } from "./steady-work.js";
+import type { Client } from "../../../src/client/client.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { ClusterBackups } from "../../../src/service/logs/cluster-backups.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Plan } from "../plan.ts";
+import type { World } from "../world.ts";
+import { steadyClient } from "./steady-work.ts";
 
 const kibibyte = 1024;
 const reserveBytes = 128 * kibibyte;

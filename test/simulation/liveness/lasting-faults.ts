@@ -3,21 +3,21 @@
  * links to each other, and the other nodes keep their faults. Programs reach all nodes, and their
  * work must go on (rule R-E14).
  */
-import { present } from "../../../src/common/assert.js";
-import { sleep } from "../../../src/common/clock.js";
-import { raftDefaults } from "../../../src/raft/index.js";
-import type { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { goodLink } from "../../../src/testing/simulated/network.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { spoilingClasses } from "../plan.js";
-import type { Plan } from "../plan.js";
-import type { World } from "../world.js";
-import { burst } from "./burst.js";
-import { breakMinority, withFaultyMinority } from "./faulty-minority.js";
-import { fillDisks, withFillingDisks } from "./filling-disks.js";
-import { slowTenants } from "./slow-tenants.js";
-import { SteadyWork } from "./steady-work.js";
+import { present } from "../../../src/common/assert.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { raftDefaults } from "../../../src/raft/index.ts";
+import type { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { goodLink } from "../../../src/testing/simulated/network.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { spoilingClasses } from "../plan.ts";
+import type { Plan } from "../plan.ts";
+import type { World } from "../world.ts";
+import { burst } from "./burst.ts";
+import { breakMinority, withFaultyMinority } from "./faulty-minority.ts";
+import { fillDisks, withFillingDisks } from "./filling-disks.ts";
+import { slowTenants } from "./slow-tenants.ts";
+import { SteadyWork } from "./steady-work.ts";
 
 /** The longest gap for each voter with a fault, because each of them may get the lead once. */
 const gapMsPerFault = 30_000;

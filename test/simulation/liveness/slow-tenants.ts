@@ -3,13 +3,13 @@
  * model checks each choice of the leader. This checks the outcome as the handlers see it: with any
  * options, the short jobs take about as long as they would in a slot of their own.
  */
-import { sleep } from "../../../src/common/clock.js";
-import type { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Plan } from "../plan.js";
-import type { World } from "../world.js";
-import { withBurst } from "./burst.js";
-import { steadyClient } from "./steady-work.js";
+import { sleep } from "../../../src/common/clock.ts";
+import type { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Plan } from "../plan.ts";
+import type { World } from "../world.ts";
+import { withBurst } from "./burst.ts";
+import { steadyClient } from "./steady-work.ts";
 
 const shortCount = 200;
 const longMs = 10_000;

@@ -1,12 +1,12 @@
 /** A program that keeps appending and running jobs, with a client's default timeouts. */
-import { InternalClient } from "../../../src/client/client.js";
-import type { Client } from "../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { World } from "../world.js";
+import { InternalClient } from "../../../src/client/client.ts";
+import type { Client } from "../../../src/client/client.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { World } from "../world.ts";
 
 const intervalMs = 700;
 const kinds = ["append", "conditional append", "job"] as const;

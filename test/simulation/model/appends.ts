@@ -2,14 +2,14 @@
  * Plain appends, and appends of a producer with an id, which any program may repeat. writes.ts
  * checks each append. This file checks their order.
  */
-import { isRefused } from "./call.js";
-import type { Feature, Scene } from "./feature.js";
-import type { Handle } from "./handle.js";
-import { anyKeys, conditionOn } from "./keys.js";
-import type { Program } from "./program.js";
-import { isEventLog } from "./queues/plan.js";
-import { conditionsOf, nameOf } from "./writes.js";
-import type { Write } from "./writes.js";
+import { isRefused } from "./call.ts";
+import type { Feature, Scene } from "./feature.ts";
+import type { Handle } from "./handle.ts";
+import { anyKeys, conditionOn } from "./keys.ts";
+import type { Program } from "./program.ts";
+import { isEventLog } from "./queues/plan.ts";
+import { conditionsOf, nameOf } from "./writes.ts";
+import type { Write } from "./writes.ts";
 
 export function appends(scene: Scene): Feature {
   const { ledger, writes } = scene;

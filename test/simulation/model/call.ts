@@ -1,5 +1,5 @@
 /** A call of a program, and what the program knows about its effect. Times are numbers of steps. */
-import type { ProglogError } from "../../../src/common/errors.js";
+import type { ProglogError } from "../../../src/common/errors.ts";
 
 export interface Call<T = unknown> {
   readonly beganAt: number;

@@ -4,15 +4,15 @@
  * claim of its own. Such a consumer loses its claim only to a rival, and stops if an operator moves
  * its cursor.
  */
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
-import type { Call } from "./call.js";
-import type { Scene } from "./feature.js";
-import type { Handle } from "./handle.js";
-import type { Claim } from "./ledger.js";
-import { filterOf } from "./moves.js";
-import type { Step } from "./moves.js";
-import type { Program } from "./program.js";
-import { Reading } from "./reading.js";
+import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { Call } from "./call.ts";
+import type { Scene } from "./feature.ts";
+import type { Handle } from "./handle.ts";
+import type { Claim } from "./ledger.ts";
+import { filterOf } from "./moves.ts";
+import type { Step } from "./moves.ts";
+import type { Program } from "./program.ts";
+import { Reading } from "./reading.ts";
 
 /** The shortest lease. Few runs would see the end of the default one. */
 export const shortLeaseMs = 1000;

@@ -2,13 +2,13 @@
  * Consumers that commit or stall, and operators who set, reset, show and delete cursors. Each claim
  * has a higher epoch than all earlier claims under that name. moves.ts checks how cursors move.
  */
-import type { CursorDescription } from "../../../src/common/api/log-description.js";
-import { mayActAt } from "./call.js";
-import type { Call } from "./call.js";
-import { CursorReader, shortLeaseMs } from "./cursor-reader.js";
-import type { Feature, Scene } from "./feature.js";
-import type { Handle } from "./handle.js";
-import type { Program } from "./program.js";
+import type { CursorDescription } from "../../../src/common/api/log-description.ts";
+import { mayActAt } from "./call.ts";
+import type { Call } from "./call.ts";
+import { CursorReader, shortLeaseMs } from "./cursor-reader.ts";
+import type { Feature, Scene } from "./feature.ts";
+import type { Handle } from "./handle.ts";
+import type { Program } from "./program.ts";
 
 export function cursors(scene: Scene): Feature {
   const operator = new Operator(scene);

@@ -2,13 +2,13 @@
  * What a feature gives to the model: things that programs do with it, and checks of its promises.
  * Each feature is one file, and is listed in model.ts.
  */
-import type { World } from "../world.js";
-import type { Call } from "./call.js";
-import type { Ledger, TrueLog } from "./ledger.js";
-import type { Moves } from "./moves.js";
-import type { Program } from "./program.js";
-import type { Settings } from "./settings.js";
-import type { Writes } from "./writes.js";
+import type { World } from "../world.ts";
+import type { Call } from "./call.ts";
+import type { Ledger, TrueLog } from "./ledger.ts";
+import type { Moves } from "./moves.ts";
+import type { Program } from "./program.ts";
+import type { Settings } from "./settings.ts";
+import type { Writes } from "./writes.ts";
 
 /** What all features of a run share. */
 export interface Scene {

@@ -2,10 +2,10 @@
  * An object that `client.log(name)` returned. It promises to use only one log, even after that log
  * is deleted and another one gets its name. The first effect of its calls shows which log that is.
  */
-import type { ClientLog } from "../../../src/client/grpc/client-log.js";
-import type { Call } from "./call.js";
-import type { Scene } from "./feature.js";
-import type { TrueLog } from "./ledger.js";
+import type { ClientLog } from "../../../src/client/grpc/client-log.ts";
+import type { Call } from "./call.ts";
+import type { Scene } from "./feature.ts";
+import type { TrueLog } from "./ledger.ts";
 
 export class Handle {
   readonly name: string;

@@ -3,17 +3,17 @@
  * is refused only if the key has changed. `update` decides on all records of the key, and appends
  * at most one of its decisions.
  */
-import type { IfUnchanged } from "../../../src/client/core/keys/options.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { Call } from "./call.js";
-import type { Feature, Scene } from "./feature.js";
-import type { Handle } from "./handle.js";
-import type { Filter, TrueLog, TrueRecord } from "./ledger.js";
-import type { Program } from "./program.js";
-import { Reading } from "./reading.js";
-import type { Starts } from "./reading.js";
-import { nameOf } from "./writes.js";
-import type { Write } from "./writes.js";
+import type { IfUnchanged } from "../../../src/client/core/keys/options.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { Call } from "./call.ts";
+import type { Feature, Scene } from "./feature.ts";
+import type { Handle } from "./handle.ts";
+import type { Filter, TrueLog, TrueRecord } from "./ledger.ts";
+import type { Program } from "./program.ts";
+import { Reading } from "./reading.ts";
+import type { Starts } from "./reading.ts";
+import { nameOf } from "./writes.ts";
+import type { Write } from "./writes.ts";
 
 const usedKeys = ["a1", "a2", "b"];
 

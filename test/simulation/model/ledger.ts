@@ -5,25 +5,25 @@
  * The ledger notes the effect of each entry when the first node applies it. It only watches, and
  * the invariants make sure that all other nodes agree. Times are numbers of steps.
  */
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import { decodeBatch } from "../../../src/common/record.js";
-import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
-import { CursorTable } from "../../../src/state-machine/cursors/table.js";
-import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursors/table.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
-import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Simulation } from "../../../src/testing/simulation.js";
-import { GrantLedger } from "./queues/grant-ledger.js";
-import { QueueLedger } from "./queues/queue-ledger.js";
-import type { QueueLedgerParts } from "./queues/queue-ledger.js";
-import { kindOf, valueOf } from "./removal/names.js";
-import type { RecordKind } from "./removal/names.js";
-import { RemovalLedger } from "./removal/removal-ledger.js";
-import { ScheduleLedger } from "./schedules/schedule-ledger.js";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import { decodeBatch } from "../../../src/common/record.ts";
+import type { LogRecord, RecordBatch } from "../../../src/common/record.ts";
+import { CursorTable } from "../../../src/state-machine/cursors/table.ts";
+import type { CursorAnswer, CursorChange } from "../../../src/state-machine/cursors/table.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { CursorRow } from "../../../src/storage/checkpoint/rows.ts";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Simulation } from "../../../src/testing/simulation.ts";
+import { GrantLedger } from "./queues/grant-ledger.ts";
+import { QueueLedger } from "./queues/queue-ledger.ts";
+import type { QueueLedgerParts } from "./queues/queue-ledger.ts";
+import { kindOf, valueOf } from "./removal/names.ts";
+import type { RecordKind } from "./removal/names.ts";
+import { RemovalLedger } from "./removal/removal-ledger.ts";
+import { ScheduleLedger } from "./schedules/schedule-ledger.ts";
 
 /** Which records a reader wants. Without either field, it wants all. */
 export interface Filter {

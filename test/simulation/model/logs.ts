@@ -2,14 +2,14 @@
  * Creating logs, changing what they keep, and deleting them while programs use them. A log is
  * deleted or trimmed only if somebody asked for that, and there are never too many logs.
  */
-import { topicOf } from "../../../src/common/api/log-description.js";
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import { mayActAt } from "./call.js";
-import type { Feature, Scene } from "./feature.js";
-import type { TrueLog } from "./ledger.js";
-import type { Program } from "./program.js";
-import { anyRemoval } from "./removal/plan.js";
-import type { Settings } from "./settings.js";
+import { topicOf } from "../../../src/common/api/log-description.ts";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import { mayActAt } from "./call.ts";
+import type { Feature, Scene } from "./feature.ts";
+import type { TrueLog } from "./ledger.ts";
+import type { Program } from "./program.ts";
+import { anyRemoval } from "./removal/plan.ts";
+import type { Settings } from "./settings.ts";
 
 const hourMs = 3_600_000;
 

@@ -2,34 +2,34 @@
  * One model for all features. Programs with the real client mix the actions of all features at
  * random, and each feature checks its promises against what really happened (ledger.ts).
  */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { writeFillerLog } from "../disk-space/filler-log.js";
-import type { FinalLog } from "../history/history.js";
-import type { World } from "../world.js";
-import { appends } from "./appends.js";
-import { atomic } from "./atomic/atomic.js";
-import { isRefused } from "./call.js";
-import { careless } from "./careless/careless.js";
-import { cursors } from "./cursors.js";
-import type { Action, Feature, Scene } from "./feature.js";
-import { groups } from "./groups/groups.js";
-import { kafka } from "./kafka/kafka.js";
-import { keys } from "./keys.js";
-import { Ledger } from "./ledger.js";
-import type { TrueLog } from "./ledger.js";
-import { logs } from "./logs.js";
-import { Moves } from "./moves.js";
-import { pipelines } from "./pipelines.js";
-import type { ModelPlan } from "./plan.js";
-import { Program } from "./program.js";
-import { queues } from "./queues/queues.js";
-import { reads } from "./reads.js";
-import { removal } from "./removal/removal.js";
-import { results } from "./results.js";
-import { schedules } from "./schedules/schedules.js";
-import { Settings } from "./settings.js";
-import { transactions } from "./transactions.js";
-import { Writes } from "./writes.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { writeFillerLog } from "../disk-space/filler-log.ts";
+import type { FinalLog } from "../history/history.ts";
+import type { World } from "../world.ts";
+import { appends } from "./appends.ts";
+import { atomic } from "./atomic/atomic.ts";
+import { isRefused } from "./call.ts";
+import { careless } from "./careless/careless.ts";
+import { cursors } from "./cursors.ts";
+import type { Action, Feature, Scene } from "./feature.ts";
+import { groups } from "./groups/groups.ts";
+import { kafka } from "./kafka/kafka.ts";
+import { keys } from "./keys.ts";
+import { Ledger } from "./ledger.ts";
+import type { TrueLog } from "./ledger.ts";
+import { logs } from "./logs.ts";
+import { Moves } from "./moves.ts";
+import { pipelines } from "./pipelines.ts";
+import type { ModelPlan } from "./plan.ts";
+import { Program } from "./program.ts";
+import { queues } from "./queues/queues.ts";
+import { reads } from "./reads.ts";
+import { removal } from "./removal/removal.ts";
+import { results } from "./results.ts";
+import { schedules } from "./schedules/schedules.ts";
+import { Settings } from "./settings.ts";
+import { transactions } from "./transactions.ts";
+import { Writes } from "./writes.ts";
 
 /** A new feature joins the model here. */
 const features: Readonly<Record<string, (scene: Scene) => Feature>> = {

@@ -3,12 +3,12 @@
  * never passes a record that its reader isn't done with, a reset never vanishes, and neither an old
  * claim nor an object for a deleted log changes anything.
  */
-import { topicOf } from "../../../src/common/api/log-description.js";
-import type { World } from "../world.js";
-import { isOutdated, isRefused, mayActAt } from "./call.js";
-import type { Call } from "./call.js";
-import type { Handle } from "./handle.js";
-import type { CursorState, Filter, Ledger, TrueCursor, TrueRecord } from "./ledger.js";
+import { topicOf } from "../../../src/common/api/log-description.ts";
+import type { World } from "../world.ts";
+import { isOutdated, isRefused, mayActAt } from "./call.ts";
+import type { Call } from "./call.ts";
+import type { Handle } from "./handle.ts";
+import type { CursorState, Filter, Ledger, TrueCursor, TrueRecord } from "./ledger.ts";
 
 /** The filter of all loops with a cursor. It follows from the cursor's name. */
 export function filterOf(name: string): Filter {

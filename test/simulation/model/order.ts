@@ -2,10 +2,10 @@
  * Checks the table in "Order" of docs/reference/appends.md: which calls may not overtake the
  * earlier ordered calls to their log, and that a call with `after` fails if one of those is lost.
  */
-import type { AppendOptions } from "../../../src/client/grpc/produce/producer.js";
-import type { Call } from "./call.js";
-import type { Handle } from "./handle.js";
-import type { Write, Writes } from "./writes.js";
+import type { AppendOptions } from "../../../src/client/grpc/produce/producer.ts";
+import type { Call } from "./call.ts";
+import type { Handle } from "./handle.ts";
+import type { Write, Writes } from "./writes.ts";
 
 interface Made {
   readonly write: Write;

@@ -2,12 +2,12 @@
  * Calls that aren't awaited, and so share commits: appends with and without keys here, and those
  * with `after` in results.ts. Some calls give up early, so that the others must go on without them.
  */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { Plan } from "../plan.js";
-import type { Feature, Scene } from "./feature.js";
-import { anyKeys } from "./keys.js";
-import type { Program } from "./program.js";
-import type { Write } from "./writes.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { Plan } from "../plan.ts";
+import type { Feature, Scene } from "./feature.ts";
+import { anyKeys } from "./keys.ts";
+import type { Program } from "./program.ts";
+import type { Write } from "./writes.ts";
 
 /** The keys of an append that needs twice the room of a usual one. */
 const large = Array<undefined>(30).fill(undefined);

@@ -2,17 +2,17 @@
  * The part of a seed's plan that covers the model: the programs, the logs and cursors that they
  * share, and limits that are so small that a short run reaches them.
  */
-import type { NodeLimits } from "../../../src/agent/node-core.js";
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { FaultClass, Plan } from "../plan.js";
-import type { AtomicPlan } from "./atomic/plan.js";
-import type { CarelessPlan } from "./careless/plan.js";
-import type { GroupPlan } from "./groups/plan.js";
-import type { KafkaPlan } from "./kafka/plan.js";
-import type { QueuePlan } from "./queues/plan.js";
-import type { RemovalPlan } from "./removal/plan.js";
-import type { SchedulePlan } from "./schedules/plan.js";
+import type { NodeLimits } from "../../../src/agent/node-core.ts";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { FaultClass, Plan } from "../plan.ts";
+import type { AtomicPlan } from "./atomic/plan.ts";
+import type { CarelessPlan } from "./careless/plan.ts";
+import type { GroupPlan } from "./groups/plan.ts";
+import type { KafkaPlan } from "./kafka/plan.ts";
+import type { QueuePlan } from "./queues/plan.ts";
+import type { RemovalPlan } from "./removal/plan.ts";
+import type { SchedulePlan } from "./schedules/plan.ts";
 
 export interface ModelPlan {
   /** The hosts of the programs. */

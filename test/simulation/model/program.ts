@@ -4,24 +4,24 @@
  */
 import { setMaxListeners } from "node:events";
 
-import type { ClientLog } from "../../../src/client/grpc/client-log.js";
-import { InternalClient } from "../../../src/client/client.js";
-import type { Client } from "../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { CallEndpoint } from "../../../src/testing/simulated/call-endpoint.js";
-import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { simulatedFetch } from "../http/fetch.js";
-import type { Call } from "./call.js";
-import { GatewayChannels } from "./careless/gateways.js";
-import type { Scene } from "./feature.js";
-import { Handle } from "./handle.js";
-import type { ModelPlan } from "./plan.js";
-import { SharingChannels } from "./sharing-channels.js";
+import type { ClientLog } from "../../../src/client/grpc/client-log.ts";
+import { InternalClient } from "../../../src/client/client.ts";
+import type { Client } from "../../../src/client/client.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { CallEndpoint } from "../../../src/testing/simulated/call-endpoint.ts";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { simulatedFetch } from "../http/fetch.ts";
+import type { Call } from "./call.ts";
+import { GatewayChannels } from "./careless/gateways.ts";
+import type { Scene } from "./feature.ts";
+import { Handle } from "./handle.ts";
+import type { ModelPlan } from "./plan.ts";
+import { SharingChannels } from "./sharing-channels.ts";
 
 export class Program {
   readonly name: string;

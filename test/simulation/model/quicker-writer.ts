@@ -4,9 +4,9 @@
  * Their function computes for a while. One run fits between two commits of the other writer, but
  * the runs of a shared commit never do.
  */
-import type { Transaction } from "../../../src/client/core/transactions/transaction.js";
-import type { Scene } from "./feature.js";
-import type { Program } from "./program.js";
+import type { Transaction } from "../../../src/client/core/transactions/transaction.ts";
+import type { Scene } from "./feature.ts";
+import type { Program } from "./program.ts";
 
 const callerCount = 6;
 const computeMs = 20;

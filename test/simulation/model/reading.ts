@@ -3,11 +3,11 @@
  * unless it was removed. Without `follow`, it ends only after all records that were there when it
  * began.
  */
-import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
-import type { Scene } from "./feature.js";
-import type { Handle } from "./handle.js";
-import type { Filter, TrueLog } from "./ledger.js";
-import { valueOf } from "./removal/names.js";
+import type { ConsumedRecord } from "../../../src/client/grpc/record.ts";
+import type { Scene } from "./feature.ts";
+import type { Handle } from "./handle.ts";
+import type { Filter, TrueLog } from "./ledger.ts";
+import { valueOf } from "./removal/names.ts";
 
 /** Returns the offsets at which a loop may have started. The log began at `earliest`. */
 export type Starts = (log: TrueLog, beganAt: number, earliest: number) => readonly number[];

@@ -2,11 +2,11 @@
  * Consumers without a cursor, with and without a filter, and questions about the end of a log. Some
  * consumers are so slow that retention overtakes them.
  */
-import type { Feature, Scene } from "./feature.js";
-import type { Handle } from "./handle.js";
-import { anyFilter } from "./keys.js";
-import type { Program } from "./program.js";
-import { Reading } from "./reading.js";
+import type { Feature, Scene } from "./feature.ts";
+import type { Handle } from "./handle.ts";
+import { anyFilter } from "./keys.ts";
+import type { Program } from "./program.ts";
+import { Reading } from "./reading.ts";
 
 export function reads(scene: Scene): Feature {
   return {

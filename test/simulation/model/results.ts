@@ -4,15 +4,15 @@
  * unless its cursor was reset or deleted. moves.ts checks that a failed append doesn't skip its
  * record.
  */
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
-import type { Call } from "./call.js";
-import { CursorReader } from "./cursor-reader.js";
-import type { Feature, Scene } from "./feature.js";
-import { anyKeys } from "./keys.js";
-import { anyPatience } from "./pipelines.js";
-import type { Program } from "./program.js";
-import { nameOf } from "./writes.js";
-import type { Write } from "./writes.js";
+import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { Call } from "./call.ts";
+import { CursorReader } from "./cursor-reader.ts";
+import type { Feature, Scene } from "./feature.ts";
+import { anyKeys } from "./keys.ts";
+import { anyPatience } from "./pipelines.ts";
+import type { Program } from "./program.ts";
+import { nameOf } from "./writes.ts";
+import type { Write } from "./writes.ts";
 
 export interface Result {
   readonly write: Write;

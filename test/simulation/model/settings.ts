@@ -2,9 +2,9 @@
  * The settings of logs and queues. A call must explain each change of a setting, and a call that is
  * over must never undo a later one that was acknowledged. moves.ts checks the same for cursors.
  */
-import type { World } from "../world.js";
-import { isOutdated, mayActAt } from "./call.js";
-import type { Call } from "./call.js";
+import type { World } from "../world.ts";
+import { isOutdated, mayActAt } from "./call.ts";
+import type { Call } from "./call.ts";
 
 type Values = Readonly<Record<string, unknown>>;
 

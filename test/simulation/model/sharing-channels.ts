@@ -6,23 +6,23 @@ import { EventEmitter, once } from "node:events";
 
 import { Metadata } from "@grpc/grpc-js";
 
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import type { MemberHooks, NodeCalls } from "../../../src/client/grpc/node-calls.js";
-import { operations } from "../../../src/common/api/operations.js";
-import { callsHandler } from "../../../src/rpc/operations.js";
-import { resolveRpcOptions } from "../../../src/rpc/options.js";
-import { CallGate } from "../../../src/rpc/server/call-gate.js";
-import { ReaderMemory } from "../../../src/service/readers/reader-memory.js";
-import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
-import { hostOf } from "../../../src/testing/simulated/network.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { SimulatedStream } from "../../../src/testing/simulated/stream.js";
-import type { StreamParts } from "../../../src/testing/simulated/stream.js";
-import { bindings } from "../../../src/wire/bindings.js";
-import { CallStream } from "../../../src/wire/call-stream.js";
-import { callsPath } from "../../../src/wire/calls-codec.js";
-import { clusterIdKey } from "../../../src/wire/node-connection.js";
-import { SharedCalls } from "../../../src/wire/shared-calls.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import type { MemberHooks, NodeCalls } from "../../../src/client/grpc/node-calls.ts";
+import { operations } from "../../../src/common/api/operations.ts";
+import { callsHandler } from "../../../src/rpc/operations.ts";
+import { resolveRpcOptions } from "../../../src/rpc/options.ts";
+import { CallGate } from "../../../src/rpc/server/call-gate.ts";
+import { ReaderMemory } from "../../../src/service/readers/reader-memory.ts";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";
+import { hostOf } from "../../../src/testing/simulated/network.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { SimulatedStream } from "../../../src/testing/simulated/stream.ts";
+import type { StreamParts } from "../../../src/testing/simulated/stream.ts";
+import { bindings } from "../../../src/wire/bindings.ts";
+import { CallStream } from "../../../src/wire/call-stream.ts";
+import { callsPath } from "../../../src/wire/calls-codec.ts";
+import { clusterIdKey } from "../../../src/wire/node-connection.ts";
+import { SharedCalls } from "../../../src/wire/shared-calls.ts";
 
 const options = resolveRpcOptions({ recordBytesMax: 1024, streamsMax: 1 });
 

@@ -9,15 +9,15 @@
  * Bursts on one key make transactions share an entry. Within it, they must be
  * serializable in the order of their records.
  */
-import type { Transaction } from "../../../src/client/core/transactions/transaction.js";
-import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { Plan } from "../plan.js";
-import { mayActAt } from "./call.js";
-import type { Call } from "./call.js";
-import type { Feature, Scene } from "./feature.js";
-import type { Program } from "./program.js";
-import { checkQuickerWriter } from "./quicker-writer.js";
+import type { Transaction } from "../../../src/client/core/transactions/transaction.ts";
+import type { ConsumedRecord } from "../../../src/client/grpc/record.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { Plan } from "../plan.ts";
+import { mayActAt } from "./call.ts";
+import type { Call } from "./call.ts";
+import type { Feature, Scene } from "./feature.ts";
+import type { Program } from "./program.ts";
+import { checkQuickerWriter } from "./quicker-writer.ts";
 
 const logNames = ["a", "b"];
 

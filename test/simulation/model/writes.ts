@@ -2,16 +2,16 @@
  * All appends of a run, and the promises that hold for each of them: it is in the log that was
  * meant, whole, at most once and only if its conditions were met, and its `outcome` is true.
  */
-import type { AppendOptions } from "../../../src/client/grpc/produce/producer.js";
-import { isRefused } from "./call.js";
-import type { Call } from "./call.js";
-import type { Handle } from "./handle.js";
-import type { Ledger, TrueRecord } from "./ledger.js";
-import { Order } from "./order.js";
-import type { Program } from "./program.js";
-import { isEventLog } from "./queues/plan.js";
-import { markedValue } from "./removal/names.js";
-import type { World } from "../world.js";
+import type { AppendOptions } from "../../../src/client/grpc/produce/producer.ts";
+import { isRefused } from "./call.ts";
+import type { Call } from "./call.ts";
+import type { Handle } from "./handle.ts";
+import type { Ledger, TrueRecord } from "./ledger.ts";
+import { Order } from "./order.ts";
+import type { Program } from "./program.ts";
+import { isEventLog } from "./queues/plan.ts";
+import { markedValue } from "./removal/names.ts";
+import type { World } from "../world.ts";
 
 /** One append as the program means it. Its values are unique in the run. */
 export interface Write extends Pick<AppendOptions, "expectedOffset" | "ifUnchanged"> {

@@ -1,5 +1,5 @@
 /** Planted bugs that show only on a bad day: with a busy key, a wrong clock or a late request. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const adverseConditionMutants: readonly Mutant[] = [
   {

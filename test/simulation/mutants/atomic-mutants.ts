@@ -1,5 +1,5 @@
 /** Planted bugs in atomic appends. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const atomicMutants: readonly Mutant[] = [
   {

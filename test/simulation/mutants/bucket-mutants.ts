@@ -2,7 +2,7 @@
  * Planted bugs in the work with a bucket: what is deleted, what the journal has, and what a restore
  * brings back.
  */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const bucketMutants: readonly Mutant[] = [
   {

@@ -1,7 +1,7 @@
 /** Planted bugs in the clients that only careless programs meet. */
-import type { Trait } from "../model/careless/plan.js";
-import type { Plan } from "../plan.js";
-import type { Mutant } from "./mutant.js";
+import type { Trait } from "../model/careless/plan.ts";
+import type { Plan } from "../plan.ts";
+import type { Mutant } from "./mutant.ts";
 
 function has({ model }: Plan, ...traits: Trait[]): boolean {
   return traits.every((trait) => (model?.careless?.rates[trait] ?? 0) > 0);

@@ -1,5 +1,5 @@
 /** Planted bugs that make the members' comparison raise a false alarm. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const consistencyCheckMutants: readonly Mutant[] = [
   {

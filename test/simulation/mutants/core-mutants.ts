@@ -1,8 +1,8 @@
 /**
  * Planted bugs in the core (src/raft): elections, replication, commitment, membership and reads.
  */
-import type { Mutant } from "./mutant.js";
-import { closeTimeouts, keepNothing, oneEntryAMessage } from "./tunings.js";
+import type { Mutant } from "./mutant.ts";
+import { closeTimeouts, keepNothing, oneEntryAMessage } from "./tunings.ts";
 
 export const coreMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** Planted bugs in the room that compaction and erasure take on a disk. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const diskSpaceMutants: readonly Mutant[] = [
   {

@@ -1,7 +1,7 @@
 /** Planted bugs in shared cursors (ADR-0123). */
-import type { DeployPlan } from "../model/groups/plan.js";
-import type { Plan } from "../plan.js";
-import type { Mutant } from "./mutant.js";
+import type { DeployPlan } from "../model/groups/plan.ts";
+import type { Plan } from "../plan.ts";
+import type { Mutant } from "./mutant.ts";
 
 const rules = "src/state-machine/cursors/shares.ts";
 const consumer = "src/client/core/cursors/shared-cursor.ts";

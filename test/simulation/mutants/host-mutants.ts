@@ -2,8 +2,8 @@
  * Planted bugs in the code around the core (src/replica, src/state-machine, src/service):
  * proposals, reads, the outbox, checkpoints, snapshots, the state machine and the services.
  */
-import type { Mutant } from "./mutant.js";
-import { keepNothing } from "./tunings.js";
+import type { Mutant } from "./mutant.ts";
+import { keepNothing } from "./tunings.ts";
 
 export const hostMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** Planted bugs in `HttpClient`. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const httpMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** Planted bugs in the rules for Kafka's clients. The model's seeds with Kafka find them. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const kafkaMutants: readonly Mutant[] = [
   {

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-import type { Trial } from "./mutant-runner.js";
+import type { Trial } from "./mutant-runner.ts";
 
 const path = join(import.meta.dirname, "../../../node_modules/.cache/proglog/kills.json");
 

@@ -1,5 +1,5 @@
 /** Planted bugs that keep a healthy majority from serving. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 const fitness = {
   rule: "R-E9",

@@ -2,8 +2,8 @@
  * Planted bugs that show only if features are used together, or at their limits. The seeds of the
  * simulator's model find them.
  */
-import type { Mutant } from "./mutant.js";
-import { readingMutants } from "./reading-mutants.js";
+import type { Mutant } from "./mutant.ts";
+import { readingMutants } from "./reading-mutants.ts";
 
 export const modelMutants: readonly Mutant[] = [
   ...readingMutants,

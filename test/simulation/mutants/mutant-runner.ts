@@ -2,9 +2,9 @@
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 
-import type { FamilyName } from "../families.js";
-import { Bundle } from "../processes/bundle.js";
-import type { Edit } from "./mutant.js";
+import type { FamilyName } from "../families.ts";
+import { Bundle } from "../processes/bundle.ts";
+import type { Edit } from "./mutant.ts";
 
 /** A seed that takes longer than this counts as hanging, and tells nothing. */
 const seedSecondsMax = 60;

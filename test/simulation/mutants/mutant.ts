@@ -4,8 +4,8 @@
  * `find` must occur exactly once in its file, so that an edit never lands in the wrong place.
  * mutants.test.ts checks this.
  */
-import type { FamilyName } from "../families.js";
-import type { Plan } from "../plan.js";
+import type { FamilyName } from "../families.ts";
+import type { Plan } from "../plan.ts";
 
 /** A place in the code, and its replacement. */
 export interface Edit {

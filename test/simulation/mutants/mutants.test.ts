@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { read } from "../../repo/tidy/tree.js";
-import { editsOf } from "./mutant.js";
-import { mutants } from "./mutants.js";
+import { read } from "../../repo/tidy/tree.ts";
+import { editsOf } from "./mutant.ts";
+import { mutants } from "./mutants.ts";
 
 const rules = new Set(
   read("test/rules.md")

@@ -5,33 +5,33 @@
  * could notice isn't worth planting, and neither is one that only a unit test finds. Bugs are never
  * planted in the project itself, only in a bundle (see mutant-runner.ts).
  */
-import type { FamilyName } from "../families.js";
-import { adverseConditionMutants } from "./adverse-condition-mutants.js";
-import { atomicMutants } from "./atomic-mutants.js";
-import { bucketMutants } from "./bucket-mutants.js";
-import { carelessMutants } from "./careless-mutants.js";
-import { consistencyCheckMutants } from "./consistency-check-mutants.js";
-import { coreMutants } from "./core-mutants.js";
-import { diskSpaceMutants } from "./disk-space-mutants.js";
-import { groupMutants } from "./group-mutants.js";
-import { hostMutants } from "./host-mutants.js";
-import { httpMutants } from "./http-mutants.js";
-import { kafkaMutants } from "./kafka-mutants.js";
-import { livenessMutants } from "./liveness-mutants.js";
-import { modelMutants } from "./model-mutants.js";
-import type { Mutant } from "./mutant.js";
-import { pageMutants } from "./page-mutants.js";
-import { pipelineMutants } from "./pipeline-mutants.js";
-import { crashMutants, eventMutants, jobMutants, queueMutants } from "./queue-mutants.js";
-import { removalMutants } from "./removal-mutants.js";
-import { restoreMutants } from "./restore-mutants.js";
-import { retentionMutants } from "./retention-mutants.js";
-import { scheduleMutants } from "./schedule-mutants.js";
-import { storageMutants } from "./storage-mutants.js";
-import { strictMutants } from "./strict-mutants.js";
-import { tenantMutants } from "./tenant-mutants.js";
-import { transactionMutants } from "./transaction-mutants.js";
-import { upgradeMutants } from "./upgrade-mutants.js";
+import type { FamilyName } from "../families.ts";
+import { adverseConditionMutants } from "./adverse-condition-mutants.ts";
+import { atomicMutants } from "./atomic-mutants.ts";
+import { bucketMutants } from "./bucket-mutants.ts";
+import { carelessMutants } from "./careless-mutants.ts";
+import { consistencyCheckMutants } from "./consistency-check-mutants.ts";
+import { coreMutants } from "./core-mutants.ts";
+import { diskSpaceMutants } from "./disk-space-mutants.ts";
+import { groupMutants } from "./group-mutants.ts";
+import { hostMutants } from "./host-mutants.ts";
+import { httpMutants } from "./http-mutants.ts";
+import { kafkaMutants } from "./kafka-mutants.ts";
+import { livenessMutants } from "./liveness-mutants.ts";
+import { modelMutants } from "./model-mutants.ts";
+import type { Mutant } from "./mutant.ts";
+import { pageMutants } from "./page-mutants.ts";
+import { pipelineMutants } from "./pipeline-mutants.ts";
+import { crashMutants, eventMutants, jobMutants, queueMutants } from "./queue-mutants.ts";
+import { removalMutants } from "./removal-mutants.ts";
+import { restoreMutants } from "./restore-mutants.ts";
+import { retentionMutants } from "./retention-mutants.ts";
+import { scheduleMutants } from "./schedule-mutants.ts";
+import { storageMutants } from "./storage-mutants.ts";
+import { strictMutants } from "./strict-mutants.ts";
+import { tenantMutants } from "./tenant-mutants.ts";
+import { transactionMutants } from "./transaction-mutants.ts";
+import { upgradeMutants } from "./upgrade-mutants.ts";
 
 function inFamily(family: FamilyName, some: readonly Mutant[]): Mutant[] {
   return some.map((mutant) => ({ family, ...mutant }));

@@ -1,5 +1,5 @@
 /** Planted bugs in pages of keys and of a key's history. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const pageMutants: readonly Mutant[] = [
   {

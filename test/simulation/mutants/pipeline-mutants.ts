@@ -1,6 +1,6 @@
 /** Planted bugs in calls that share commits (ADR-0070). */
-import { favoursChains } from "../model/pipelines.js";
-import type { Mutant } from "./mutant.js";
+import { favoursChains } from "../model/pipelines.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const pipelineMutants: readonly Mutant[] = [
   {

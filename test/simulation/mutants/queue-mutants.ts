@@ -1,5 +1,5 @@
 /** Planted bugs in the rules of work queues. The model's seeds with queues find them. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const queueMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** Planted bugs in joined batches and in reads by shard. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const readingMutants: readonly Mutant[] = [
   {

@@ -2,7 +2,7 @@
  * Planted bugs in compaction and erasure: which records go, who still serves them, and when their
  * last copy is gone.
  */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const removalMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** Planted bugs in what a restored or recovered cluster inherits. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 const schedules = "src/state-machine/queues/schedule-table.ts";
 const numbers = "src/restore/advance-counters.ts";

@@ -1,7 +1,7 @@
 /**
  * Planted bugs in the trimming of old records: who decides it, and when their bytes leave the disk.
  */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const retentionMutants: readonly Mutant[] = [
   {

@@ -8,13 +8,13 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 
-import { planOf, runOf } from "../families.js";
-import { cachedKills, cacheKill } from "./kill-cache.js";
-import { MutantRunner } from "./mutant-runner.js";
-import type { Trial } from "./mutant-runner.js";
-import { mutants } from "./mutants.js";
-import { editsOf } from "./mutant.js";
-import type { Edit, Mutant } from "./mutant.js";
+import { planOf, runOf } from "../families.ts";
+import { cachedKills, cacheKill } from "./kill-cache.ts";
+import { MutantRunner } from "./mutant-runner.ts";
+import type { Trial } from "./mutant-runner.ts";
+import { mutants } from "./mutants.ts";
+import { editsOf } from "./mutant.ts";
+import type { Edit, Mutant } from "./mutant.ts";
 
 const help = `Usage: npm run test:mutants -- [options]
 

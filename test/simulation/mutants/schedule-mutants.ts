@@ -1,5 +1,5 @@
 /** Planted bugs in schedules, in the limits of queues, and in dropping and cancelling jobs. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const scheduleMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 /** Planted bugs in storage (src/storage): the Raft log, its files and the commit log. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const storageMutants: readonly Mutant[] = [
   {

@@ -1,6 +1,6 @@
 /** Planted bugs in strict order and in rewinds. The family `strict` finds them. */
-import type { Plan } from "../plan.js";
-import type { Mutant } from "./mutant.js";
+import type { Plan } from "../plan.ts";
+import type { Mutant } from "./mutant.ts";
 
 const rewinds = ({ model }: Plan): boolean => model?.queues?.rewinds === true;
 

@@ -1,5 +1,5 @@
 /** Planted bugs in the fairness between tenants, and in their limits. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const tenantMutants: readonly Mutant[] = [
   {

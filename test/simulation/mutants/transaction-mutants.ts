@@ -1,5 +1,5 @@
 /** Planted bugs in transactions. */
-import type { Mutant } from "./mutant.js";
+import type { Mutant } from "./mutant.ts";
 
 export const transactionMutants: readonly Mutant[] = [
   {

@@ -3,10 +3,10 @@
  * reports each result. If a run throws, that counts as a find too, because the code under test has
  * failed.
  */
-import { Simulation as CoreSimulation } from "../../unit/raft/simulation.js";
-import { runSeed } from "../run.js";
-import { RaftLogSchedule } from "../../unit/storage/raft-log/raft-log-schedule.js";
-import type { Trial, TrialResult } from "./mutant-runner.js";
+import { Simulation as CoreSimulation } from "../../unit/raft/simulation.ts";
+import { runSeed } from "../run.ts";
+import { RaftLogSchedule } from "../../unit/storage/raft-log/raft-log-schedule.ts";
+import type { Trial, TrialResult } from "./mutant-runner.ts";
 
 /**
  * Runs a random schedule of cores alone. An error of its checker starts with the name of the

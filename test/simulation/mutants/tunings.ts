@@ -1,5 +1,5 @@
 /** Limits other than the released ones, but just as correct, under which some bugs show sooner. */
-import type { Edit } from "./mutant.js";
+import type { Edit } from "./mutant.ts";
 
 /** One entry per append, so that a new leader often has a last entry that no other node has. */
 export const oneEntryAMessage: Edit = {

@@ -1,6 +1,6 @@
 /** Planted bugs in the raise of an old disk format. */
-import { formatFor, formatVersionMin } from "../../../src/common/formats.js";
-import type { Mutant } from "./mutant.js";
+import { formatFor, formatVersionMin } from "../../../src/common/formats.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const upgradeMutants: readonly Mutant[] = [
   {

@@ -1,6 +1,6 @@
 /**
- * Starts a process of the simulator from one bundled file. It starts at once, and runs faster than
- * under tsx, which gives a name to every closure that is created. The project is never changed.
+ * Starts a process of the simulator from one bundled file. It starts much sooner than from the
+ * source, and can have a planted bug. The project is never changed.
  */
 import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -11,8 +11,8 @@ import { join, relative } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "esbuild";
 
-import { withEdits } from "../mutants/mutant.js";
-import type { Edit } from "../mutants/mutant.js";
+import { withEdits } from "../mutants/mutant.ts";
+import type { Edit } from "../mutants/mutant.ts";
 
 const root = join(import.meta.dirname, "../../..");
 

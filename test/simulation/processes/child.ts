@@ -1,9 +1,9 @@
 /** A child process: runs the seeds that it receives, one at a time, and reports each result. */
-import { failureText, replayCommand } from "./failure.js";
-import type { SeedRun } from "../families.js";
-import { runSeed } from "../run.js";
-import { resultOf } from "./summary.js";
-import type { SeedResult } from "./summary.js";
+import { failureText, replayCommand } from "./failure.ts";
+import type { SeedRun } from "../families.ts";
+import { runSeed } from "../run.ts";
+import { resultOf } from "./summary.ts";
+import type { SeedResult } from "./summary.ts";
 
 const eventCount = 60;
 

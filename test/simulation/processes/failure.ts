@@ -1,7 +1,7 @@
 /** How a failed run is reported, and how to repeat it. */
-import type { SeedRun } from "../families.js";
-import type { RunReport } from "../run.js";
-import { formatEvent } from "../trace.js";
+import type { SeedRun } from "../families.ts";
+import type { RunReport } from "../run.ts";
+import { formatEvent } from "../trace.ts";
 
 /** Returns the command that repeats a run. */
 export function replayCommand({ family, seed, steps, nodeCount }: SeedRun): string {

@@ -2,12 +2,12 @@
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 
-import { Bundle } from "./bundle.js";
-import { replayCommand } from "./failure.js";
-import type { SeedRun } from "../families.js";
-import type { Edit } from "../mutants/mutant.js";
-import type { SeedResult } from "./summary.js";
-import { Summary, unfinished } from "./summary.js";
+import { Bundle } from "./bundle.ts";
+import { replayCommand } from "./failure.ts";
+import type { SeedRun } from "../families.ts";
+import type { Edit } from "../mutants/mutant.ts";
+import type { SeedResult } from "./summary.ts";
+import { Summary, unfinished } from "./summary.ts";
 
 const program = join(import.meta.dirname, "child.ts");
 

@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 
-import { runOf } from "../families.js";
-import type { FamilyName, SeedRun } from "../families.js";
+import { runOf } from "../families.ts";
+import type { FamilyName, SeedRun } from "../families.ts";
 
 const unitsMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
 

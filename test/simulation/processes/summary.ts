@@ -1,11 +1,11 @@
 /**
  * Summarizes runs: steps, virtual time, results of clients, and the number of faults of each kind.
  */
-import { isPairName, requiredPairs } from "../event-pairs.js";
-import type { SeedRun } from "../families.js";
-import type { RunReport } from "../run.js";
-import { stages, strikesAt } from "../upgrade/plan.js";
-import { replayCommand } from "./failure.js";
+import { isPairName, requiredPairs } from "../event-pairs.ts";
+import type { SeedRun } from "../families.ts";
+import type { RunReport } from "../run.ts";
+import { stages, strikesAt } from "../upgrade/plan.ts";
+import { replayCommand } from "./failure.ts";
 
 /** The result of one run, in a form that can be sent between processes. */
 export interface SeedResult {

@@ -1,9 +1,9 @@
 /** A process outside the cluster that calls nodes over the simulated network. */
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { CallEndpoint } from "../../../src/testing/simulated/call-endpoint.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { World } from "../world.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { CallEndpoint } from "../../../src/testing/simulated/call-endpoint.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { World } from "../world.ts";
 
 export class SimulatedCaller {
   readonly #world: World;

@@ -3,21 +3,21 @@
  * wrong node, and record all of it for the checker. Every record has a unique value, so that it can
  * be identified.
  */
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
 import type {
   AppendOutcome,
   AppendReceipt,
   ListPage,
   LogService,
   RangeStart,
-} from "../../../src/service/api.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { hostOf } from "../../../src/testing/simulated/network.js";
-import type { Producer, ReadOperation, ReadResult } from "../history/history.js";
-import { SimulatedCaller } from "./caller.js";
-import type { ObservedLog } from "../observed-log.js";
-import type { World } from "../world.js";
+} from "../../../src/service/api.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { hostOf } from "../../../src/testing/simulated/network.ts";
+import type { Producer, ReadOperation, ReadResult } from "../history/history.ts";
+import { SimulatedCaller } from "./caller.ts";
+import type { ObservedLog } from "../observed-log.ts";
+import type { World } from "../world.ts";
 
 /** Mean pause after an error, so that clients don't flood a cluster without a leader. */
 const errorPauseMs = 100;

@@ -3,15 +3,15 @@
  * decides, and appends only if nobody else has changed the order. In the end, every accepted record
  * must have seen the one before it, and every read must have found all records of its order.
  */
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { KeyMatch } from "../../../src/common/api/keys/keys.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import type { FinalLog } from "../history/history.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCaller } from "./caller.js";
-import { ObservedLog } from "../observed-log.js";
-import type { World } from "../world.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { KeyMatch } from "../../../src/common/api/keys/keys.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import type { FinalLog } from "../history/history.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCaller } from "./caller.ts";
+import { ObservedLog } from "../observed-log.ts";
+import type { World } from "../world.ts";
 
 const logName = "orders";
 const orders = ["1", "10", "11", "2", "order/".repeat(15)];

@@ -2,14 +2,14 @@
  * An operator who creates a log, changes what it keeps, deletes it while clients use it, and
  * creates another one with the same name.
  */
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCaller } from "./caller.js";
-import { SimulatedClient } from "./clients.js";
-import { ObservedLog } from "../observed-log.js";
-import type { World } from "../world.js";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCaller } from "./caller.ts";
+import { SimulatedClient } from "./clients.ts";
+import { ObservedLog } from "../observed-log.ts";
+import type { World } from "../world.ts";
 
 const pauseMs = 100;
 /** Mean time for which a log is used before the next thing happens to it. */

@@ -2,15 +2,15 @@
  * Workers that copy one log to another, and move a cursor with each append. They fail, give up and
  * take over from each other. The target must still have one output for each record, in order.
  */
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import type { FinalLog } from "../history/history.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCaller } from "./caller.js";
-import { SimulatedClient } from "./clients.js";
-import { ObservedLog } from "../observed-log.js";
-import type { World } from "../world.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import type { FinalLog } from "../history/history.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCaller } from "./caller.ts";
+import { SimulatedClient } from "./clients.ts";
+import { ObservedLog } from "../observed-log.ts";
+import type { World } from "../world.ts";
 
 const sourceName = "source";
 const targetName = "target";

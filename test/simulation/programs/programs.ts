@@ -5,18 +5,18 @@
  *
  * Each program draws from random streams of its own, so that it doesn't change what others do.
  */
-import { InternalClient } from "../../../src/client/client.js";
-import type { Client } from "../../../src/client/client.js";
-import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
-import type { From } from "../../../src/client/core/options/read-options.js";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { AppendOutcome } from "../history/history.js";
-import type { ObservedLog } from "../observed-log.js";
-import type { World } from "../world.js";
+import { InternalClient } from "../../../src/client/client.ts";
+import type { Client } from "../../../src/client/client.ts";
+import type { ConsumedRecord } from "../../../src/client/grpc/record.ts";
+import type { From } from "../../../src/client/core/options/read-options.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { AppendOutcome } from "../history/history.ts";
+import type { ObservedLog } from "../observed-log.ts";
+import type { World } from "../world.ts";
 
 /** Maximum number of appends that a program sends at once, without waiting for an answer. */
 const togetherMax = 6;

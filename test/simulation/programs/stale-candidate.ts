@@ -6,9 +6,9 @@
  * common quorum, or a miscounted quorum. But as soon as an entry is committed, the durable bytes
  * already show whether it could be lost.
  */
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { DurableImage } from "../durable-image.js";
-import { durableImage } from "../durable-image.js";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { DurableImage } from "../durable-image.ts";
+import { durableImage } from "../durable-image.ts";
 
 /** Returns the name of a node that lacks a committed entry and could be elected, or undefined. */
 export function staleCandidateOf(

@@ -1,7 +1,7 @@
 /** The part of a seed's plan that covers an upgrade from an old disk format. */
-import { formatFor, formatVersionMin } from "../../../src/common/formats.js";
-import type { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { FaultClass, Plan } from "../plan.js";
+import { formatFor, formatVersionMin } from "../../../src/common/formats.ts";
+import type { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { FaultClass, Plan } from "../plan.ts";
 
 /** How far a node is with the raise. raise.ts tells these stages apart. */
 export const stages = [

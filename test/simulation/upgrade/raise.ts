@@ -3,16 +3,16 @@
  * proposes no command before it has raised the format to `formatVersionMin`, and raises it further
  * only once every member is upgraded. It only watches.
  */
-import { formatVersionMin } from "../../../src/common/formats.js";
-import { Raft } from "../../../src/raft/index.js";
-import type { Proposal } from "../../../src/raft/index.js";
-import { formatOf, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { frameKinds } from "../../../src/storage/frame.js";
-import type { NodeLife, SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { durableImage } from "../durable-image.js";
-import type { World } from "../world.js";
-import type { Stage } from "./plan.js";
+import { formatVersionMin } from "../../../src/common/formats.ts";
+import { Raft } from "../../../src/raft/index.ts";
+import type { Proposal } from "../../../src/raft/index.ts";
+import { formatOf, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { frameKinds } from "../../../src/storage/frame.ts";
+import type { NodeLife, SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { durableImage } from "../durable-image.ts";
+import type { World } from "../world.ts";
+import type { Stage } from "./plan.ts";
 
 interface Entry {
   readonly index: number;

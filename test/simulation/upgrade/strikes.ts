@@ -1,11 +1,11 @@
 /** The faults that are aimed at the raise of the disk format. Each ends by itself. */
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { CrashMode } from "../../../src/testing/simulated/disk.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { Faults } from "../faults.js";
-import type { World } from "../world.js";
-import { strikesAt } from "./plan.js";
-import type { Stage, Strike } from "./plan.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { CrashMode } from "../../../src/testing/simulated/disk.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { Faults } from "../faults.ts";
+import type { World } from "../world.ts";
+import { strikesAt } from "./plan.ts";
+import type { Stage, Strike } from "./plan.ts";
 
 const crashModes: readonly CrashMode[] = [
   "lose-unsynced",

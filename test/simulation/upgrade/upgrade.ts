@@ -5,20 +5,20 @@
  * newest one. In the end, every member must have that format, and its features must work. The run's
  * usual checks cover the records.
  */
-import type { NodeCoreParts } from "../../../src/agent/node-core.js";
-import type { Client } from "../../../src/client/client.js";
-import { formatFor, formatVersionMin } from "../../../src/common/formats.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import type { Faults } from "../faults.js";
-import { SimulatedCaller } from "../programs/caller.js";
-import { SimulatedProgram } from "../programs/programs.js";
-import type { World } from "../world.js";
-import type { UpgradePlan } from "./plan.js";
-import { Raise } from "./raise.js";
-import { Strikes } from "./strikes.js";
+import type { NodeCoreParts } from "../../../src/agent/node-core.ts";
+import type { Client } from "../../../src/client/client.ts";
+import { formatFor, formatVersionMin } from "../../../src/common/formats.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import type { Faults } from "../faults.ts";
+import { SimulatedCaller } from "../programs/caller.ts";
+import { SimulatedProgram } from "../programs/programs.ts";
+import type { World } from "../world.ts";
+import type { UpgradePlan } from "./plan.ts";
+import { Raise } from "./raise.ts";
+import { Strikes } from "./strikes.ts";
 
 const retryMs = 200;
 

@@ -2,8 +2,8 @@
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 
-import type { NodeProcess } from "./harness.js";
-import { ask } from "./http-client.js";
+import type { NodeProcess } from "./harness.ts";
+import { ask } from "./http-client.ts";
 
 /** Paths of the default log's segments, oldest first. */
 export async function storesOf(node: NodeProcess): Promise<string[]> {

@@ -9,12 +9,12 @@ import { join } from "node:path";
 import type { ServiceError } from "@grpc/grpc-js";
 import { expect } from "vitest";
 
-import { errorTable } from "../../../src/common/errors.js";
-import type { ErrorCode, Outcome } from "../../../src/common/errors.js";
-import { problemOf } from "./http-client.js";
-import type { Answer, Problem } from "./http-client.js";
-import { detailsOf, ownProto, StubClient } from "./rpc-client.js";
-import type { Details, Message } from "./rpc-client.js";
+import { errorTable } from "../../../src/common/errors.ts";
+import type { ErrorCode, Outcome } from "../../../src/common/errors.ts";
+import { problemOf } from "./http-client.ts";
+import type { Answer, Problem } from "./http-client.ts";
+import { detailsOf, ownProto, StubClient } from "./rpc-client.ts";
+import type { Details, Message } from "./rpc-client.ts";
 
 const clusterProto = join(import.meta.dirname, "../../../proto/cluster/v1/cluster.proto");
 

@@ -11,14 +11,14 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { linkFaults, linkKinds } from "../../e2e/core/soak/link-faults.js";
-import type { LinkKind } from "../../e2e/core/soak/link-faults.js";
-import type { LinkedCluster } from "../../e2e/core/soak/peer-links.js";
-import type { Watch } from "../../e2e/core/soak/watch.js";
-import type { Chance } from "../../simulation/history/random.js";
-import type { NodeProcess } from "./harness.js";
-import { ask } from "./http-client.js";
-import { briefly } from "./poll.js";
+import { linkFaults, linkKinds } from "../../e2e/core/soak/link-faults.ts";
+import type { LinkKind } from "../../e2e/core/soak/link-faults.ts";
+import type { LinkedCluster } from "../../e2e/core/soak/peer-links.ts";
+import type { Watch } from "../../e2e/core/soak/watch.ts";
+import type { Chance } from "../../simulation/history/random.ts";
+import type { NodeProcess } from "./harness.ts";
+import { ask } from "./http-client.ts";
+import { briefly } from "./poll.ts";
 
 const processKinds = ["kill-leader", "kill-any", "pause", "terminate", "transfer"] as const;
 export type FaultKind = (typeof processKinds)[number] | LinkKind;

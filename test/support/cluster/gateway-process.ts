@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { join } from "node:path";
 
-import { Run } from "./harness.js";
-import type { Exit, Launch } from "./harness.js";
-import { ask } from "./http-client.js";
-import { until } from "./poll.js";
-import { freePort } from "./ports.js";
-import { httpScheme } from "./secrets.js";
+import { Run } from "./harness.ts";
+import type { Exit, Launch } from "./harness.ts";
+import { ask } from "./http-client.ts";
+import { until } from "./poll.ts";
+import { freePort } from "./ports.ts";
+import { httpScheme } from "./secrets.ts";
 
 export class GatewayProcess {
   readonly httpUrl: string;

@@ -10,8 +10,8 @@ import type { IncomingMessage } from "node:http";
 import { request as requestSecurely } from "node:https";
 import { performance } from "node:perf_hooks";
 
-import { until } from "./poll.js";
-import { agentFor } from "./secrets.js";
+import { until } from "./poll.ts";
+import { agentFor } from "./secrets.ts";
 
 /** The body of a problem+json answer. */
 export interface Problem {

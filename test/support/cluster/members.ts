@@ -6,11 +6,11 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 
 import { expect } from "vitest";
 
-import { NodeProcess } from "./harness.js";
-import type { NodeOptions, TestCluster } from "./harness.js";
-import { ask, problemOf } from "./http-client.js";
-import type { Answer, Status, StatusMember } from "./http-client.js";
-import { until } from "./poll.js";
+import { NodeProcess } from "./harness.ts";
+import type { NodeOptions, TestCluster } from "./harness.ts";
+import { ask, problemOf } from "./http-client.ts";
+import type { Answer, Status, StatusMember } from "./http-client.ts";
+import { until } from "./poll.ts";
 
 /**
  * A long election timeout. With the default, a busy machine could cause elections, and a test

@@ -15,10 +15,10 @@ import type {
 } from "@grpc/grpc-js";
 import { loadSync } from "@grpc/proto-loader";
 
-import { ErrorInfo, RetryInfo } from "../../../src/gen/google/rpc/error_details.js";
-import { Status } from "../../../src/gen/google/rpc/status.js";
-import { until } from "./poll.js";
-import { rpcSecrets } from "./secrets.js";
+import { ErrorInfo, RetryInfo } from "../../../src/gen/google/rpc/error_details.ts";
+import { Status } from "../../../src/gen/google/rpc/status.ts";
+import { until } from "./poll.ts";
+import { rpcSecrets } from "./secrets.ts";
 
 const root = join(import.meta.dirname, "../../..");
 

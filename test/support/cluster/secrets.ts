@@ -10,7 +10,7 @@ import { createSecureContext } from "node:tls";
 import { credentials } from "@grpc/grpc-js";
 import type { ChannelCredentials, ChannelOptions } from "@grpc/grpc-js";
 
-import type { TlsParts } from "../security/certificates.js";
+import type { TlsParts } from "../security/certificates.ts";
 
 let client: TlsParts | undefined;
 const plainAgent = new PlainAgent({ keepAlive: true });
@@ -22,7 +22,7 @@ export const nodeVariables: Readonly<Record<string, string>> =
 
 async function prepare(): Promise<Record<string, string>> {
   // Most suites don't use certificates, and making them needs large packages.
-  const { TestAuthority } = await import("../security/certificates.js");
+  const { TestAuthority } = await import("../security/certificates.ts");
   const authority = await TestAuthority.make();
   useTls(await authority.client());
   const { ca, cert, key } = await authority.node();

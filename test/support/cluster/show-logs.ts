@@ -4,7 +4,7 @@
  */
 import { afterEach } from "vitest";
 
-import type { TestCluster } from "./harness.js";
+import type { TestCluster } from "./harness.ts";
 
 /** Prints the nodes' output after each failed test in the file. */
 export function showLogsOnFailure(cluster: () => TestCluster | undefined): void {

@@ -13,8 +13,8 @@
 import { createConnection, createServer } from "node:net";
 import type { Server, Socket } from "node:net";
 
-import { TcpPipe } from "./tcp-pipe.js";
-import type { PipeRule } from "./tcp-pipe.js";
+import { TcpPipe } from "./tcp-pipe.ts";
+import type { PipeRule } from "./tcp-pipe.ts";
 
 /** Seen from the node behind the proxy: `in` is what it receives. */
 export type Direction = "in" | "out";

@@ -8,13 +8,13 @@ import { performance } from "node:perf_hooks";
 
 import { expect } from "vitest";
 
-import { check } from "../../simulation/history/check.js";
-import { HistoryRecorder } from "../../simulation/history/history.js";
-import type { AppendAttempt, FinalLog, HeldRecord } from "../../simulation/history/history.js";
-import type { NodeProcess, TestCluster } from "./harness.js";
-import { ask, produce, readAll } from "./http-client.js";
-import type { Page } from "./http-client.js";
-import { briefly, deadlineMs, givingWayMs, until } from "./poll.js";
+import { check } from "../../simulation/history/check.ts";
+import { HistoryRecorder } from "../../simulation/history/history.ts";
+import type { AppendAttempt, FinalLog, HeldRecord } from "../../simulation/history/history.ts";
+import type { NodeProcess, TestCluster } from "./harness.ts";
+import { ask, produce, readAll } from "./http-client.ts";
+import type { Page } from "./http-client.ts";
+import { briefly, deadlineMs, givingWayMs, until } from "./poll.ts";
 
 let workloadCount = 0;
 

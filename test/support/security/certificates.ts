@@ -16,8 +16,8 @@ import {
   makeAuthority,
   makeKey,
   makeSigned,
-} from "../../../src/cli/proglog-node/certs/certificate.js";
-import { nodeDnsName } from "../../../src/common/caller.js";
+} from "../../../src/cli/proglog-node/certs/certificate.ts";
+import { nodeDnsName } from "../../../src/common/caller.ts";
 
 const dayMs = 86_400_000;
 

@@ -11,7 +11,7 @@ import {
 } from "@peculiar/x509";
 import type { Extension } from "@peculiar/x509";
 
-import { makeKey } from "../../../src/cli/proglog-node/certs/certificate.js";
+import { makeKey } from "../../../src/cli/proglog-node/certs/certificate.ts";
 
 export const dayMs = 86_400_000;
 

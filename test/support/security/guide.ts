@@ -1,12 +1,12 @@
 /** The access files that docs/operate/identity-providers.md prints. */
 import { parse } from "yaml";
 
-import { plainCaller } from "../../../src/common/caller.js";
-import { systemClock as clock } from "../../../src/common/system.js";
-import { Access } from "../../../src/security/access.js";
-import type { Permissions } from "../../../src/security/permissions.js";
-import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { read } from "../../repo/tidy/tree.js";
+import { plainCaller } from "../../../src/common/caller.ts";
+import { systemClock as clock } from "../../../src/common/system.ts";
+import { Access } from "../../../src/security/access.ts";
+import type { Permissions } from "../../../src/security/permissions.ts";
+import { SignedTokens } from "../../../src/security/signed-tokens.ts";
+import { read } from "../../repo/tidy/tree.ts";
 
 export function sectionOf(provider: string): string {
   return read("docs/operate/identity-providers.md").split(`## ${provider}\n`)[1] ?? "";

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 
-import { accessContent } from "./tokens.js";
+import { accessContent } from "./tokens.ts";
 
 export const shop = {
   name: "shop",

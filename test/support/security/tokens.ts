@@ -1,6 +1,6 @@
 /** An access file with a token for each permission, for tests of what it protects. */
-import { rights } from "../../../src/security/access.js";
-import type { Right } from "../../../src/security/access.js";
+import { rights } from "../../../src/security/access.ts";
+import type { Right } from "../../../src/security/access.ts";
 
 export function tokenOf(right: Right): string {
   return `${right}-token-for-tests`;

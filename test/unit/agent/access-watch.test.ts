@@ -10,15 +10,15 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { AccessWatch } from "../../../src/agent/access-watch.js";
-import { readKeySet } from "../../../src/agent/key-sets.js";
-import { plainCaller as caller } from "../../../src/common/caller.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { Access } from "../../../src/security/access.js";
-import { explainAccess } from "../../../src/service/explain/access-findings.js";
-import { newKey, startProvider } from "../../support/security/provider.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { AccessWatch } from "../../../src/agent/access-watch.ts";
+import { readKeySet } from "../../../src/agent/key-sets.ts";
+import { plainCaller as caller } from "../../../src/common/caller.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { Access } from "../../../src/security/access.ts";
+import { explainAccess } from "../../../src/service/explain/access-findings.ts";
+import { newKey, startProvider } from "../../support/security/provider.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 const { tokens } = accessContent;
 const added = { name: "added", right: "read", token: "an-added-token-for-tests" };

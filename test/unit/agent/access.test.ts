@@ -8,17 +8,17 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
-import { startGateway } from "../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../src/agent/options/option-sources.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { Client, StartError, UsageError, startNode } from "../../../src/index.js";
-import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import type { Right } from "../../../src/security/access.js";
-import { until } from "../../support/cluster/poll.js";
-import { refusedWith } from "../../support/refused.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
+import { startGateway } from "../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../src/agent/options/option-sources.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client, StartError, UsageError, startNode } from "../../../src/index.ts";
+import type { EmbeddedNode, NodeOptions } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import type { Right } from "../../../src/security/access.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { refusedWith } from "../../support/refused.ts";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
 
 let directory: string;
 let accessFile: string;

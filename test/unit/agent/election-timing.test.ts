@@ -1,7 +1,7 @@
 /** How long a leader may be silent before it is replaced, for different options of the nodes. */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 const timings: readonly (readonly [
   string,

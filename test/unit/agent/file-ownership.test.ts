@@ -5,12 +5,12 @@ import { join } from "node:path";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { explainDeniedFile, preservingOwner } from "../../../src/agent/file-ownership.js";
-import { issue } from "../../../src/cli/proglog-node/certs/certificate-files.js";
-import { nodeRequest } from "../../../src/cli/proglog-node/certs/certificate-names.js";
-import { ensureCertificates } from "../../../src/cli/proglog-node/certs/cluster-certificates.js";
-import { ownerAdvice } from "../../../src/common/denied-file.js";
-import { systemRandom } from "../../../src/common/system.js";
+import { explainDeniedFile, preservingOwner } from "../../../src/agent/file-ownership.ts";
+import { issue } from "../../../src/cli/proglog-node/certs/certificate-files.ts";
+import { nodeRequest } from "../../../src/cli/proglog-node/certs/certificate-names.ts";
+import { ensureCertificates } from "../../../src/cli/proglog-node/certs/cluster-certificates.ts";
+import { ownerAdvice } from "../../../src/common/denied-file.ts";
+import { systemRandom } from "../../../src/common/system.ts";
 
 const user = 4321;
 

@@ -4,13 +4,13 @@
  */
 import { expect, test } from "vitest";
 
-import { completeOptions } from "../../../src/agent/options/options.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedDisk, scheduleOn } from "../../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { Simulation } from "../../../src/testing/simulation.js";
+import { completeOptions } from "../../../src/agent/options/options.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedDisk, scheduleOn } from "../../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { Simulation } from "../../../src/testing/simulation.ts";
 
 const kibibyte = 1024;
 

@@ -9,13 +9,13 @@ import { crc32 } from "node:zlib";
 import { Level } from "level";
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { isOutOfFiles, shareOpenFiles } from "../../../src/agent/open-files.js";
-import { startNode } from "../../../src/index.js";
-import type { RunningNode } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { DiskError } from "../../../src/storage/disk/disk.js";
-import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
+import { isOutOfFiles, shareOpenFiles } from "../../../src/agent/open-files.ts";
+import { startNode } from "../../../src/index.ts";
+import type { RunningNode } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { DiskError } from "../../../src/storage/disk/disk.ts";
+import { NodeDisk } from "../../../src/storage/disk/node-disk.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
 
 function newPath(): string {
   const parent = mkdtempSync(join(tmpdir(), "proglog-host-"));

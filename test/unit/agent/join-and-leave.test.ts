@@ -5,15 +5,15 @@
  */
 import { expect, test } from "vitest";
 
-import { nodeOptions } from "../../../src/agent/options/options.js";
-import type { NodeOptions } from "../../../src/agent/options/options.js";
-import { present } from "../../../src/common/assert.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { Simulation } from "../../../src/testing/simulation.js";
-import { quickDisk } from "../storage/simulated.js";
+import { nodeOptions } from "../../../src/agent/options/options.ts";
+import type { NodeOptions } from "../../../src/agent/options/options.ts";
+import { present } from "../../../src/common/assert.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { Simulation } from "../../../src/testing/simulation.ts";
+import { quickDisk } from "../storage/simulated.ts";
 
 class World {
   readonly simulation = new Simulation(setImmediate);

@@ -5,8 +5,8 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { StartError, startNode } from "../../../src/index.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
+import { StartError, startNode } from "../../../src/index.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
 
 test.each([
   [["identity.json", "identity-copy.json"], "the identity is missing"],

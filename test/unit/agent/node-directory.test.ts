@@ -5,20 +5,20 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { NodeDirectory } from "../../../src/agent/node-directory.js";
-import { StartError } from "../../../src/agent/start-error.js";
-import { systemRandom } from "../../../src/common/system.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { DiskError } from "../../../src/storage/disk/disk.js";
-import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
+import { NodeDirectory } from "../../../src/agent/node-directory.ts";
+import { StartError } from "../../../src/agent/start-error.ts";
+import { systemRandom } from "../../../src/common/system.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { DiskError } from "../../../src/storage/disk/disk.ts";
+import { NodeDisk } from "../../../src/storage/disk/node-disk.ts";
 import {
   SimulatedCheckpoints,
   checkpointFile,
-} from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { quickDisk } from "../storage/simulated.js";
+} from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { quickDisk } from "../storage/simulated.ts";
 
 let path: string;
 

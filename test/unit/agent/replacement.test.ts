@@ -5,20 +5,20 @@
  */
 import { expect, test } from "vitest";
 
-import { NodeDirectory } from "../../../src/agent/node-directory.js";
-import { replaceDamaged } from "../../../src/agent/replacement.js";
-import type { ReplacementParts } from "../../../src/agent/replacement.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { DamageError, IntactDataError } from "../../../src/storage/damage.js";
-import { DiskError } from "../../../src/storage/disk/disk.js";
-import { noFormation, readIdentity, writeIdentity } from "../../../src/storage/identity.js";
-import type { Identity } from "../../../src/storage/identity.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { answering } from "../service/calls.js";
-import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-fixture.js";
-import { manualClock, quickDisk, settled } from "../storage/simulated.js";
+import { NodeDirectory } from "../../../src/agent/node-directory.ts";
+import { replaceDamaged } from "../../../src/agent/replacement.ts";
+import type { ReplacementParts } from "../../../src/agent/replacement.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { DamageError, IntactDataError } from "../../../src/storage/damage.ts";
+import { DiskError } from "../../../src/storage/disk/disk.ts";
+import { noFormation, readIdentity, writeIdentity } from "../../../src/storage/identity.ts";
+import type { Identity } from "../../../src/storage/identity.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { answering } from "../service/calls.ts";
+import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-fixture.ts";
+import { manualClock, quickDisk, settled } from "../storage/simulated.ts";
 
 const damage = new DamageError("raft/1.raft", 4096, "a frame is damaged");
 const identity: Identity = {

@@ -6,13 +6,13 @@ import { Readable } from "node:stream";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { restore } from "../../../src/cli/proglog/backup/restore.js";
-import { systemClock as clock, systemRandom as random } from "../../../src/common/system.js";
-import { startNode } from "../../../src/index.js";
-import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { BackupWriter } from "../../../src/storage/backup-file.js";
-import { freePort } from "../../support/cluster/ports.js";
+import { restore } from "../../../src/cli/proglog/backup/restore.ts";
+import { systemClock as clock, systemRandom as random } from "../../../src/common/system.ts";
+import { startNode } from "../../../src/index.ts";
+import type { EmbeddedNode, NodeOptions } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { BackupWriter } from "../../../src/storage/backup-file.ts";
+import { freePort } from "../../support/cluster/ports.ts";
 
 const patient = { timeout: 60_000 };
 

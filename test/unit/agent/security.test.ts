@@ -6,10 +6,10 @@ import { join } from "node:path";
 
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { openSecurity, watchCertificate } from "../../../src/agent/security.js";
-import { savedIn, shortLived, TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { openSecurity, watchCertificate } from "../../../src/agent/security.ts";
+import { savedIn, shortLived, TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { nodeOptions } from "../../../src/agent/options/options.js";
+import { nodeOptions } from "../../../src/agent/options/options.ts";
 
 test.each(["~", "~/a", "~ada/a", "$HOME/a", "${HOME}/a", "%APPDATA%\\a"])(
   "%s is refused",

@@ -7,9 +7,9 @@ import { join } from "node:path";
 
 import { afterEach, expect, test } from "vitest";
 
-import { startNode } from "../../../src/index.js";
-import type { RunningNode } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
+import { startNode } from "../../../src/index.ts";
+import type { RunningNode } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
 
 let directory = "";
 

@@ -25,19 +25,19 @@ import {
   vi,
 } from "vitest";
 
-import { startGateway } from "../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../src/agent/options/option-sources.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { LogClient } from "../../../src/gen/log/v1/log.js";
-import { Client, startNode } from "../../../src/index.js";
-import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { until } from "../../support/cluster/poll.js";
-import { abstaining } from "../client/fetch/fake-web.js";
-import { TraceCollector } from "../observability/trace-collector.js";
-import type { CollectedSpan } from "../observability/trace-collector.js";
-import { produceRequest } from "../rpc/loopback.js";
+import { startGateway } from "../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../src/agent/options/option-sources.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { LogClient } from "../../../src/gen/log/v1/log.ts";
+import { Client, startNode } from "../../../src/index.ts";
+import type { EmbeddedNode, NodeOptions } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { until } from "../../support/cluster/poll.ts";
+import { abstaining } from "../client/fetch/fake-web.ts";
+import { TraceCollector } from "../observability/trace-collector.ts";
+import type { CollectedSpan } from "../observability/trace-collector.ts";
+import { produceRequest } from "../rpc/loopback.ts";
 
 const callerSpan = "b7ad6b7169203331";
 const json = { "content-type": "application/json" };

@@ -5,14 +5,14 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { startGateway } from "../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../src/agent/options/option-sources.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { Client, startNode } from "../../../src/index.js";
-import type { EmbeddedNode, NodeOptions, ProglogError } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { all } from "../client/defaults/world.js";
+import { startGateway } from "../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../src/agent/options/option-sources.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { Client, startNode } from "../../../src/index.ts";
+import type { EmbeddedNode, NodeOptions, ProglogError } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { all } from "../client/defaults/world.ts";
 
 const patient = { timeout: 60_000 };
 

@@ -4,11 +4,11 @@
  */
 import { expect, test } from "vitest";
 
-import { costVerdict, heapVerdict } from "../../../scripts/bench/age/verdicts.js";
-import { resultOf } from "../../../scripts/bench/paired/figures.js";
-import type { Result } from "../../../scripts/bench/paired/figures.js";
-import { planSlices, slowed, takeSlices, warmUp } from "../../../scripts/bench/paired/slices.js";
-import type { Runner } from "../../../scripts/bench/paired/slices.js";
+import { costVerdict, heapVerdict } from "../../../scripts/bench/age/verdicts.ts";
+import { resultOf } from "../../../scripts/bench/paired/figures.ts";
+import type { Result } from "../../../scripts/bench/paired/figures.ts";
+import { planSlices, slowed, takeSlices, warmUp } from "../../../scripts/bench/paired/slices.ts";
+import type { Runner } from "../../../scripts/bench/paired/slices.ts";
 
 /** A system whose leader does `now` µs of a call's work in its slice, and `later` µs after it. */
 function system({ now = 100, later = 0, callMs = 1, idle = 0 } = {}): Runner {

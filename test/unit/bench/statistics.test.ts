@@ -1,8 +1,8 @@
 /** The benchmark's confidence intervals, on made-up measurements whose true ratio is known. */
 import { expect, test } from "vitest";
 
-import { estimate, studentQuantile, sum } from "../../../scripts/bench/paired/statistics.js";
-import type { Estimate } from "../../../scripts/bench/paired/statistics.js";
+import { estimate, studentQuantile, sum } from "../../../scripts/bench/paired/statistics.ts";
+import type { Estimate } from "../../../scripts/bench/paired/statistics.ts";
 
 type Pair = readonly [own: number, other: number];
 

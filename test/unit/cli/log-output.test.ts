@@ -1,9 +1,9 @@
 /** If standard output can't take the lines of a node's log, they wait in memory or are dropped. */
 import { describe, expect, test } from "vitest";
 
-import { LogOutput } from "../../../src/cli/proglog-node/log-output.js";
-import type { LogTarget } from "../../../src/cli/proglog-node/log-output.js";
-import type { Clock } from "../../../src/common/clock.js";
+import { LogOutput } from "../../../src/cli/proglog-node/log-output.ts";
+import type { LogTarget } from "../../../src/cli/proglog-node/log-output.ts";
+import type { Clock } from "../../../src/common/clock.ts";
 
 interface Scene {
   readonly output: LogOutput;

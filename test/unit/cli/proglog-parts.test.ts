@@ -10,14 +10,14 @@ import {
   leavingNamed,
   memberLines,
   memberNamed,
-} from "../../../src/cli/proglog/members/member-lines.js";
-import { Output } from "../../../src/cli/proglog/output.js";
-import { linesOf } from "../../../src/cli/proglog/records/lines.js";
-import { explanationLines } from "../../../src/cli/proglog/status.js";
-import { tableLines } from "../../../src/cli/proglog/table.js";
-import type { Explanation, MemberStatus } from "../../../src/common/api/cluster-status.js";
-import { systemClock } from "../../../src/common/system.js";
-import { ManualClock } from "../client/manual-clock.js";
+} from "../../../src/cli/proglog/members/member-lines.ts";
+import { Output } from "../../../src/cli/proglog/output.ts";
+import { linesOf } from "../../../src/cli/proglog/records/lines.ts";
+import { explanationLines } from "../../../src/cli/proglog/status.ts";
+import { tableLines } from "../../../src/cli/proglog/table.ts";
+import type { Explanation, MemberStatus } from "../../../src/common/api/cluster-status.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 async function* chunksOf(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
   yield* chunks;

@@ -2,8 +2,8 @@ import { EventEmitter } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { listenForStop } from "../../../src/cli/proglog-node/stop-request.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { listenForStop } from "../../../src/cli/proglog-node/stop-request.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 test.each([
   ["SIGINT", 20, false],

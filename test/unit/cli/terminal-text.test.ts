@@ -4,9 +4,9 @@ import { finished } from "node:stream/promises";
 
 import { expect, test } from "vitest";
 
-import { guardedTerminal } from "../../../src/cli/standard-output.js";
-import { escapeKeepingColor, writeText } from "../../../src/cli/terminal-text.js";
-import { drained } from "../../support/drained.js";
+import { guardedTerminal } from "../../../src/cli/standard-output.ts";
+import { escapeKeepingColor, writeText } from "../../../src/cli/terminal-text.ts";
+import { drained } from "../../support/drained.ts";
 
 test.each([
   [Buffer.from("\x1b]0;title\x07"), "\\u001b]0;title\\u0007"],

@@ -1,12 +1,12 @@
 /** Fake answers to the API's operations, which replace a node or a whole transport in tests. */
-import { Calls } from "../../../src/client/core/calls.js";
-import type { CallsParts } from "../../../src/client/core/calls.js";
-import { Servers } from "../../../src/client/core/servers/servers.js";
-import type { ServersParts } from "../../../src/client/core/servers/servers.js";
-import type { NodeCalls, RecordCalls } from "../../../src/client/grpc/node-calls.js";
-import type { Call, In, Limits, Name, Out } from "../../../src/common/api/operations.js";
-import type { Clock } from "../../../src/common/clock.js";
-import { randomFrom } from "../storage/simulated.js";
+import { Calls } from "../../../src/client/core/calls.ts";
+import type { CallsParts } from "../../../src/client/core/calls.ts";
+import { Servers } from "../../../src/client/core/servers/servers.ts";
+import type { ServersParts } from "../../../src/client/core/servers/servers.ts";
+import type { NodeCalls, RecordCalls } from "../../../src/client/grpc/node-calls.ts";
+import type { Call, In, Limits, Name, Out } from "../../../src/common/api/operations.ts";
+import type { Clock } from "../../../src/common/clock.ts";
+import { randomFrom } from "../storage/simulated.ts";
 
 export type Answers = { readonly [N in Name]?: (request: In<N>, one: Limits) => Promise<Out<N>> };
 

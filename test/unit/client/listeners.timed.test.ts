@@ -6,14 +6,14 @@ import { getEventListeners } from "node:events";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { Client } from "../../../src/client/client.js";
-import { HttpClient } from "../../../src/client/http.js";
-import { unlessAborted } from "../../../src/common/abort.js";
-import { sleep } from "../../../src/common/clock.js";
-import { Semaphore } from "../../../src/common/semaphore.js";
-import { systemClock } from "../../../src/common/system.js";
-import { FakeWeb } from "./fetch/fake-web.js";
-import { FakeCluster } from "./grpc/fake-cluster.js";
+import { Client } from "../../../src/client/client.ts";
+import { HttpClient } from "../../../src/client/http.ts";
+import { unlessAborted } from "../../../src/common/abort.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { Semaphore } from "../../../src/common/semaphore.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { FakeWeb } from "./fetch/fake-web.ts";
+import { FakeCluster } from "./grpc/fake-cluster.ts";
 
 /** Returns a function that counts the listeners of each signal that hasn't aborted. */
 function watchSignals(): () => number[] {

@@ -2,7 +2,7 @@
  * A clock that a test advances by hand. Timers fire in order. All work that a timer causes, except
  * for real I/O, is done before the next one fires.
  */
-import type { Clock, Timer } from "../../../src/common/clock.js";
+import type { Clock, Timer } from "../../../src/common/clock.ts";
 
 interface Due {
   readonly atMs: number;

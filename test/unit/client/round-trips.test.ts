@@ -6,8 +6,8 @@ import { readFileSync } from "node:fs";
 
 import { expect, test } from "vitest";
 
-import type { Client } from "../../../src/index.js";
-import { TestCluster } from "../../../src/testing/index.js";
+import type { Client } from "../../../src/index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 /** So long that the disks don't matter. */
 const roundTripMs = 40;

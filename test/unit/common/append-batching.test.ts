@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 
-import { canJoin } from "../../../src/common/api/append-batching.js";
+import { canJoin } from "../../../src/common/api/append-batching.ts";
 
 test("plain appends for the same log with the same timeout may be sent together", () => {
   expect(canJoin({}, {})).toBe(true);

@@ -1,7 +1,7 @@
 /** When an event loop counts as busy. */
 import { expect, test } from "vitest";
 
-import { BusyLoop, saturated } from "../../../src/common/busy-loop.js";
+import { BusyLoop, saturated } from "../../../src/common/busy-loop.ts";
 
 test("a loop is busy after a period almost without idle time, until the next one", () => {
   const times = { nowMs: 0, activeMs: 0 };

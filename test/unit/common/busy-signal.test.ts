@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 
-import { BusySignal } from "../../../src/common/busy-signal.js";
+import { BusySignal } from "../../../src/common/busy-signal.ts";
 
 function start() {
   const times = { nowMs: 0, activeMs: 0 };

@@ -6,8 +6,8 @@ import {
   EventLoopYielder,
   Listeners,
   printError,
-} from "../../../src/common/callbacks.js";
-import { systemClock } from "../../../src/common/system.js";
+} from "../../../src/common/callbacks.ts";
+import { systemClock } from "../../../src/common/system.ts";
 
 function fail(message: string): never {
   throw new Error(message);

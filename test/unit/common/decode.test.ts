@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { asUtf8, decodeText } from "../../../src/common/text/decode.js";
+import { asUtf8, decodeText } from "../../../src/common/text/decode.ts";
 
 const text = "Köln: 上 👍 \ufffd\r\n";
 const littleEndian = (given: string): Buffer => Buffer.from(given, "utf16le");

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { parseInSteps, stringifyInSteps } from "../../../src/common/incremental-json.js";
+import { parseInSteps, stringifyInSteps } from "../../../src/common/incremental-json.ts";
 
 const textsOf = (value: unknown): string[] => [
   ...stringifyInSteps(value, (list, from, to) => list.slice(from, to)),

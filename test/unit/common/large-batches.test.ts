@@ -1,9 +1,9 @@
 /** Large batches: finding a record, and how much work their records count for. */
 import { expect, test } from "vitest";
 
-import { finish } from "../../../src/common/work-budget.js";
-import { encodeRecords, recordPosition, recordWork } from "../../../src/common/record.js";
-import { PageFill } from "../../../src/service/records/page-fill.js";
+import { finish } from "../../../src/common/work-budget.ts";
+import { encodeRecords, recordPosition, recordWork } from "../../../src/common/record.ts";
+import { PageFill } from "../../../src/service/records/page-fill.ts";
 
 const value = Buffer.alloc(0);
 

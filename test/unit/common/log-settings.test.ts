@@ -5,16 +5,16 @@ import {
   logSettings,
   settingNames,
   settingsInForce,
-} from "../../../src/common/api/log-settings.js";
-import { logFields } from "../../../src/dashboard/data/settings.js";
-import { LogDescription, PutLogRequest, Topic } from "../../../src/gen/log/v1/log.js";
+} from "../../../src/common/api/log-settings.ts";
+import { logFields } from "../../../src/dashboard/data/settings.ts";
+import { LogDescription, PutLogRequest, Topic } from "../../../src/gen/log/v1/log.ts";
 import {
   logFromWire,
   logToWire,
   settingsFromWire,
   settingsToWire,
-} from "../../../src/wire/logs.js";
-import { topicFromWire, topicToWire } from "../../../src/wire/kafka/topics.js";
+} from "../../../src/wire/logs.ts";
+import { topicFromWire, topicToWire } from "../../../src/wire/kafka/topics.ts";
 
 const all = Object.fromEntries(
   settingNames.map((name, at) => [name, logSettings[name].kind === "switch" || at + 1]),

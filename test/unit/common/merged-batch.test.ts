@@ -1,12 +1,12 @@
 /** Joined batches: their records keep their offsets and times, however they're cut or split. */
 import { expect, test } from "vitest";
 
-import { hasSoundDeltas } from "../../../src/common/api/gapped-batch.js";
-import { merged, mergedMax, plainBatches } from "../../../src/common/api/merged-batch.js";
-import { holeOf, stubAt } from "../../../src/common/holes.js";
-import { cutOut, decodeBatch, encodeRecords, slicesOf } from "../../../src/common/record.js";
-import type { RecordBatch } from "../../../src/common/record.js";
-import { decodeConsumedBatch, encodeConsumedBatch } from "../../../src/wire/log-codec.js";
+import { hasSoundDeltas } from "../../../src/common/api/gapped-batch.ts";
+import { merged, mergedMax, plainBatches } from "../../../src/common/api/merged-batch.ts";
+import { holeOf, stubAt } from "../../../src/common/holes.ts";
+import { cutOut, decodeBatch, encodeRecords, slicesOf } from "../../../src/common/record.ts";
+import type { RecordBatch } from "../../../src/common/record.ts";
+import { decodeConsumedBatch, encodeConsumedBatch } from "../../../src/wire/log-codec.ts";
 
 function batchAt(offset: number, timestampMs: number, count = 1, bytes = 8): RecordBatch {
   const valueOf = (nth: number) => ({ value: Buffer.from(`${offset + nth}`.padEnd(bytes)) });

@@ -1,7 +1,7 @@
 /** Finding the last records of a log that has holes. */
 import { expect, test } from "vitest";
 
-import { startOfLast } from "../../../src/common/api/record-count.js";
+import { startOfLast } from "../../../src/common/api/record-count.ts";
 
 const run = (start: number, count: number, step = 1): number[] =>
   Array.from({ length: count }, (_, at) => start + at * step);

@@ -1,26 +1,26 @@
 /** A record's details, in every form in which a reader can get a record. */
 import { expect, test } from "vitest";
 
-import { parseRecord } from "../../../src/client/fetch/record.js";
-import { ConsumedRecord, rowOf } from "../../../src/client/grpc/record.js";
-import { withDetails } from "../../../src/common/api/record-details.js";
-import { olderBatches } from "../../../src/common/older-records.js";
-import { finish } from "../../../src/common/work-budget.js";
+import { parseRecord } from "../../../src/client/fetch/record.ts";
+import { ConsumedRecord, rowOf } from "../../../src/client/grpc/record.ts";
+import { withDetails } from "../../../src/common/api/record-details.ts";
+import { olderBatches } from "../../../src/common/older-records.ts";
+import { finish } from "../../../src/common/work-budget.ts";
 import {
   countRecords,
   countStoredRecords,
   decodeBatch,
   encodeRecords,
-} from "../../../src/common/record.js";
-import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
-import { Record as WireRecord } from "../../../src/gen/log/v1/log.js";
+} from "../../../src/common/record.ts";
+import type { LogRecord, RecordBatch } from "../../../src/common/record.ts";
+import { Record as WireRecord } from "../../../src/gen/log/v1/log.ts";
 import {
   recordHeaders,
   recordJson,
   recordJsonInSteps,
-} from "../../../src/http/response/representation.js";
-import { jobOf } from "../../../src/service/queues/job-records.js";
-import { recordFromWire, recordToWire } from "../../../src/wire/records.js";
+} from "../../../src/http/response/representation.ts";
+import { jobOf } from "../../../src/service/queues/job-records.ts";
+import { recordFromWire, recordToWire } from "../../../src/wire/records.ts";
 
 /** A record from its attributes and the rest of its bytes. */
 function stored(attributes: number, hex: string): Buffer {

@@ -1,7 +1,7 @@
 /** Encoded records: what goes in comes out, and no malformed batch gets through. */
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
+import { ProglogError } from "../../../src/common/errors.ts";
 import {
   checkEncodable,
   countRecords,
@@ -12,8 +12,8 @@ import {
   recordBytes,
   recordHeaderBytes,
   recordPosition,
-} from "../../../src/common/record.js";
-import type { RecordBatch, RecordContent } from "../../../src/common/record.js";
+} from "../../../src/common/record.ts";
+import type { RecordBatch, RecordContent } from "../../../src/common/record.ts";
 
 const value = Buffer.from("value");
 const records: readonly RecordContent[] = [

@@ -2,8 +2,8 @@
 import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
-import { Semaphore } from "../../../src/common/semaphore.js";
-import { manualClock } from "../storage/simulated.js";
+import { Semaphore } from "../../../src/common/semaphore.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 const gone = new Error("gone");
 const semaphoreOf = (placesMax: number) => new Semaphore({ placesMax, waitingMax: 2 });

@@ -5,8 +5,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { CallAbort, onAbort } from "../../../src/common/abort.js";
-import { SmallMap } from "../../../src/common/small-map.js";
+import { CallAbort, onAbort } from "../../../src/common/abort.ts";
+import { SmallMap } from "../../../src/common/small-map.ts";
 
 test("has the members and the order of a Map", async () => {
   const step = fc.tuple(fc.constantFrom("set", "set", "delete", "clear", "loop"), fc.nat(3));

@@ -1,7 +1,7 @@
 /** Which tags a node can have, and how they are written. */
 import { describe, expect, test } from "vitest";
 
-import { parseTags, tagsText } from "../../../src/common/tags.js";
+import { parseTags, tagsText } from "../../../src/common/tags.ts";
 
 describe("tags", () => {
   const tags = { zone: "eu-1", "example.com/rack": "7" };

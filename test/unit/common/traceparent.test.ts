@@ -8,7 +8,7 @@ import {
   parseTraceparent,
   traceHeaders,
   withState,
-} from "../../../src/common/traceparent.js";
+} from "../../../src/common/traceparent.ts";
 
 const traceId = "0af7651916cd43dd8448eb211c80319c";
 const spanId = "b7ad6b7169203331";

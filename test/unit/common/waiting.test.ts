@@ -3,10 +3,10 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { sleep } from "../../../src/common/clock.js";
-import { LogThrottle } from "../../../src/common/log-throttle.js";
-import { backoffMs } from "../../../src/common/random.js";
-import { manualClock, outcomeOf } from "../storage/simulated.js";
+import { sleep } from "../../../src/common/clock.ts";
+import { LogThrottle } from "../../../src/common/log-throttle.ts";
+import { backoffMs } from "../../../src/common/random.ts";
+import { manualClock, outcomeOf } from "../storage/simulated.ts";
 
 test("a sleep ends after its time, and leaves neither a timer nor a listener", async () => {
   const clock = manualClock();

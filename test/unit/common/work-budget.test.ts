@@ -1,9 +1,9 @@
 /** All streams together do a limited amount of work in one turn of the event loop, in order. */
 import { expect, test } from "vitest";
 
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import type { LaneName } from "../../../src/common/work-budget.js";
-import { systemClock } from "../../../src/common/system.js";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import type { LaneName } from "../../../src/common/work-budget.ts";
+import { systemClock } from "../../../src/common/system.ts";
 
 async function nextTurn(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));

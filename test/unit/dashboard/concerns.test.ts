@@ -8,7 +8,7 @@ import {
   stuckConsumers,
   watched,
   withLagMs,
-} from "../../../src/dashboard/data/concerns.js";
+} from "../../../src/dashboard/data/concerns.ts";
 
 const behind = [{ tone: "warn", text: "Consumer behind" }];
 const cursor = { log: "a", name: "c", id: 1, offset: 0, holder: null, epoch: 0, movedAt: "" };

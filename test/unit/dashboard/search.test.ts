@@ -1,8 +1,8 @@
 /** The dashboard's search on pages that are hard to get from a real node. */
 import { expect, test } from "vitest";
 
-import type { RecordFilter } from "../../../src/dashboard/data/record-text.js";
-import { RecordSearch } from "../../../src/dashboard/data/search.js";
+import type { RecordFilter } from "../../../src/dashboard/data/record-text.ts";
+import { RecordSearch } from "../../../src/dashboard/data/search.ts";
 
 const sizes = { startOffset: 0, endOffset: 30_000, bytes: 0, retentionBytes: 0, retentionMs: 0 };
 const log = { name: "t", id: 1, ...sizes };

@@ -1,8 +1,8 @@
 /** How the dashboard turns what is typed into a form into settings. */
 import { expect, test } from "vitest";
 
-import { optionalQueueDefaults, queueDefaults } from "../../../src/common/api/queues/settings.js";
-import { changedSettings, logFields, queueFields } from "../../../src/dashboard/data/settings.js";
+import { optionalQueueDefaults, queueDefaults } from "../../../src/common/api/queues/settings.ts";
+import { changedSettings, logFields, queueFields } from "../../../src/dashboard/data/settings.ts";
 
 const before = { retentionMs: 500, retentionBytes: 0, keys: false, attempts: 5 };
 

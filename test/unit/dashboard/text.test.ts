@@ -1,7 +1,7 @@
 /** The dashboard shows ordinary text as it is, and escapes what could disguise a text. */
 import { expect, test } from "vitest";
 
-import { formatted, visible } from "../../../src/dashboard/data/record-text.js";
+import { formatted, visible } from "../../../src/dashboard/data/record-text.ts";
 
 const family = "👨\u200d👩\u200d👧";
 const persian = "می\u200cخواهم";

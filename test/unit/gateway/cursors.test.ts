@@ -1,15 +1,15 @@
 /** Cursors as a gateway serves them: members answer, and only the leader changes a cursor. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
-import { gatewayCall } from "../../../src/gateway/call.js";
-import { GatewayLogs } from "../../../src/gateway/logs.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import type { ClusterService, CursorDescription } from "../../../src/service/api.js";
-import { anybody } from "../service/calls.js";
-import type { Answers } from "../service/calls.js";
-import { GatewayWorld } from "./gateway-world.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.ts";
+import { gatewayCall } from "../../../src/gateway/call.ts";
+import { GatewayLogs } from "../../../src/gateway/logs.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import type { ClusterService, CursorDescription } from "../../../src/service/api.ts";
+import { anybody } from "../service/calls.ts";
+import type { Answers } from "../service/calls.ts";
+import { GatewayWorld } from "./gateway-world.ts";
 
 const billing = { log: "default", name: "billing" } as const;
 const claim = { ...billing, type: "claim", holder: "one", waitMs: 60_000 } as const;

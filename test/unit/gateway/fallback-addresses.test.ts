@@ -1,12 +1,12 @@
 /** A gateway whose members advertise addresses in a network that it isn't in. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { randomFrom } from "../storage/simulated.js";
-import { GatewayWorld } from "./gateway-world.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { randomFrom } from "../storage/simulated.ts";
+import { GatewayWorld } from "./gateway-world.ts";
 
 /** @param elsewhere The members that advertise an address in the other network. */
 async function begin(elsewhere: readonly number[], behindName = [0, 1, 2], hasRpcProxy = false) {

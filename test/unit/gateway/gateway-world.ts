@@ -3,19 +3,19 @@
  * two interfaces that a gateway uses. Tests set what each member knows. Nothing here elects or
  * replicates.
  */
-import type { Consistency } from "../../../src/client/core/options/read-options.js";
+import type { Consistency } from "../../../src/client/core/options/read-options.ts";
 import type {
   BatchesRequest,
   ClientChannels,
   NodeCalls,
   ReadRequest,
-} from "../../../src/client/grpc/node-calls.js";
-import type { KeyCondition } from "../../../src/common/api/keys/keys.js";
-import { matcherOf } from "../../../src/common/api/keys/record-match.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { LeaderHint } from "../../../src/common/errors.js";
-import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
-import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
+} from "../../../src/client/grpc/node-calls.ts";
+import type { KeyCondition } from "../../../src/common/api/keys/keys.ts";
+import { matcherOf } from "../../../src/common/api/keys/record-match.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { LeaderHint } from "../../../src/common/errors.ts";
+import { decodeRecord, encodeRecords } from "../../../src/common/record.ts";
+import type { LogRecord, RecordBatch } from "../../../src/common/record.ts";
 import type {
   AppendOutcome,
   AppendReceipt,
@@ -25,13 +25,13 @@ import type {
   JoinReceipt,
   MemberStatus,
   NodeIdentity,
-} from "../../../src/service/api.js";
-import type { Explanation } from "../../../src/service/explain/types.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { progressTo } from "../../../src/service/keys/match-reader.js";
-import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { answering } from "../service/calls.js";
-import type { Answers } from "../service/calls.js";
+} from "../../../src/service/api.ts";
+import type { Explanation } from "../../../src/service/explain/types.ts";
+import type { PeerCalls } from "../../../src/service/peer-calls.ts";
+import { progressTo } from "../../../src/service/keys/match-reader.ts";
+import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.ts";
+import { answering } from "../service/calls.ts";
+import type { Answers } from "../service/calls.ts";
 
 export const clusterId = "c0ffee00-0000-4000-8000-000000000000";
 

@@ -1,21 +1,21 @@
 /** A gateway's log, and what the gateway knows about the members, which do as the test says. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ServerHealth } from "../../../src/client/core/servers/health.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { holeOf } from "../../../src/common/holes.js";
-import { encodeRecords, recordBytes } from "../../../src/common/record.js";
-import type { RecordBatch } from "../../../src/common/record.js";
-import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
-import { gatewayCall } from "../../../src/gateway/call.js";
-import { GatewayCluster } from "../../../src/gateway/cluster.js";
-import type { GatewayLog } from "../../../src/gateway/log.js";
-import { GatewayLogs } from "../../../src/gateway/logs.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { anybody } from "../service/calls.js";
-import { clusterId, GatewayWorld } from "./gateway-world.js";
+import { ServerHealth } from "../../../src/client/core/servers/health.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { holeOf } from "../../../src/common/holes.ts";
+import { encodeRecords, recordBytes } from "../../../src/common/record.ts";
+import type { RecordBatch } from "../../../src/common/record.ts";
+import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.ts";
+import { gatewayCall } from "../../../src/gateway/call.ts";
+import { GatewayCluster } from "../../../src/gateway/cluster.ts";
+import type { GatewayLog } from "../../../src/gateway/log.ts";
+import { GatewayLogs } from "../../../src/gateway/logs.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import { MembershipHistory } from "../../../src/service/cluster/membership-history.ts";
+import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.ts";
+import { anybody } from "../service/calls.ts";
+import { clusterId, GatewayWorld } from "./gateway-world.ts";
 
 interface Scene {
   readonly world: GatewayWorld;

@@ -1,14 +1,14 @@
 /** How a gateway finds named logs, and what it tells the members about them. */
 import { expect, onTestFinished, test } from "vitest";
 
-import type { WhichLog } from "../../../src/client/grpc/node-calls.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
-import { GatewayLogs } from "../../../src/gateway/logs.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import type { LogDescription } from "../../../src/service/api.js";
-import { recordsOf } from "../rpc/loopback.js";
-import { GatewayWorld } from "./gateway-world.js";
+import type { WhichLog } from "../../../src/client/grpc/node-calls.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.ts";
+import { GatewayLogs } from "../../../src/gateway/logs.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import type { LogDescription } from "../../../src/service/api.ts";
+import { recordsOf } from "../rpc/loopback.ts";
+import { GatewayWorld } from "./gateway-world.ts";
 
 const places = { startOffset: 0, endOffset: 0, bytes: 0, retentionBytes: 0, retentionMs: 0 };
 const orders: LogDescription = { name: "orders", id: 7, ...places };

@@ -1,13 +1,13 @@
 /** What a gateway knows about the members of its cluster, with a clock that the test moves. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { randomFrom } from "../storage/simulated.js";
-import { clusterId, GatewayWorld } from "./gateway-world.js";
-import type { FakeMember } from "./gateway-world.js";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { randomFrom } from "../storage/simulated.ts";
+import { clusterId, GatewayWorld } from "./gateway-world.ts";
+import type { FakeMember } from "./gateway-world.ts";
 
 interface Scene {
   readonly world: GatewayWorld;

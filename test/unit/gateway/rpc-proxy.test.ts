@@ -5,12 +5,12 @@ import type { AddressInfo } from "node:net";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { Upstream } from "../../../src/gateway/members.js";
-import { RpcProxy } from "../../../src/gateway/rpc-proxy.js";
-import type { RpcProxyParts } from "../../../src/gateway/rpc-proxy.js";
-import type { Protection } from "../../../src/wire/anonymous-probe.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { eventually } from "../http/harness.js";
+import type { Upstream } from "../../../src/gateway/members.ts";
+import { RpcProxy } from "../../../src/gateway/rpc-proxy.ts";
+import type { RpcProxyParts } from "../../../src/gateway/rpc-proxy.ts";
+import type { Protection } from "../../../src/wire/anonymous-probe.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { eventually } from "../http/harness.ts";
 
 /** A member that sends its name, then echoes, and never closes a connection by itself. */
 async function startMember(name: string) {

@@ -1,20 +1,20 @@
 /** A gateway's reads from members that wait for the bucket, hang, or are behind a slow link. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import type { CallLimits } from "../../../src/client/grpc/node-calls.js";
-import { sleep } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemBudget } from "../../../src/common/system.js";
-import { gatewayCall } from "../../../src/gateway/call.js";
-import { GatewayLogs } from "../../../src/gateway/logs.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import type { ReadOptions } from "../../../src/service/api.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { anybody } from "../service/calls.js";
-import { GatewayWorld } from "./gateway-world.js";
+import type { CallLimits } from "../../../src/client/grpc/node-calls.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemBudget } from "../../../src/common/system.ts";
+import { gatewayCall } from "../../../src/gateway/call.ts";
+import { GatewayLogs } from "../../../src/gateway/logs.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import type { ReadOptions } from "../../../src/service/api.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { anybody } from "../service/calls.ts";
+import { GatewayWorld } from "./gateway-world.ts";
 
 const value = Buffer.from("x");
 const page = { from: { kind: "earliest" }, limit: 2, bytesMax: 1000 } as const;

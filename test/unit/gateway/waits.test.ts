@@ -5,17 +5,17 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { NodeCalls } from "../../../src/client/grpc/node-calls.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import type { LogRecord } from "../../../src/common/record.js";
-import { KnownBounds } from "../../../src/gateway/known-bounds.js";
-import { GatewayLog } from "../../../src/gateway/log.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { randomFrom } from "../storage/simulated.js";
-import { GatewayWorld } from "./gateway-world.js";
+import type { NodeCalls } from "../../../src/client/grpc/node-calls.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import type { LogRecord } from "../../../src/common/record.ts";
+import { KnownBounds } from "../../../src/gateway/known-bounds.ts";
+import { GatewayLog } from "../../../src/gateway/log.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { randomFrom } from "../storage/simulated.ts";
+import { GatewayWorld } from "./gateway-world.ts";
 
 const once = 60_000;
 const waitMs = 5_000;

@@ -3,9 +3,9 @@ import { request } from "node:http";
 
 import { describe, expect, test } from "vitest";
 
-import { AppendSlots } from "../../../src/http/request/append-slots.js";
-import { refusedWith } from "../../support/refused.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { AppendSlots } from "../../../src/http/request/append-slots.ts";
+import { refusedWith } from "../../support/refused.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 import {
   call,
   eventually,
@@ -14,8 +14,8 @@ import {
   post,
   RawClient,
   startGateway,
-} from "./harness.js";
-import { MemoryNode } from "./memory-services.js";
+} from "./harness.ts";
+import { MemoryNode } from "./memory-services.ts";
 
 const elsewhere = { id: "x", name: "two", rpcAddr: "127.0.0.1:2", httpAddr: "127.0.0.1:9" };
 

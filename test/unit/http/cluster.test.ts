@@ -3,13 +3,13 @@ import { randomUUID } from "node:crypto";
 import { request } from "node:http";
 import { describe, expect, test } from "vitest";
 
-import { errorTable } from "../../../src/common/errors.js";
-import type { Route } from "../../../src/http/routes/route-table.js";
-import { openApi, routes } from "../../../src/http/routes/routes.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { read } from "../../repo/tidy/tree.js";
-import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.js";
-import type { Gateway } from "./harness.js";
+import { errorTable } from "../../../src/common/errors.ts";
+import type { Route } from "../../../src/http/routes/route-table.ts";
+import { openApi, routes } from "../../../src/http/routes/routes.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.ts";
+import type { Gateway } from "./harness.ts";
 
 const other = { id: randomUUID(), name: "two", rpcAddr: "127.0.0.1:2", httpAddr: "127.0.0.1:3" };
 const otherPath = `/cluster/members/${other.id}`;

@@ -10,14 +10,14 @@ import { gzipSync } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import { assetsModule } from "../../../scripts/codegen/dashboard.js";
-import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
-import { queueDefaults } from "../../../src/common/api/queues/settings.js";
-import { dashboardOf, healthOf } from "../../../src/dashboard/data/cluster-health.js";
-import { logRows, queueConcerns } from "../../../src/dashboard/data/concerns.js";
-import { unreadAt } from "../../../src/service/cursors/unread.js";
-import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
-import { formatted, pageOf, recordOf, visible } from "../../../src/dashboard/data/record-text.js";
+import { assetsModule } from "../../../scripts/codegen/dashboard.ts";
+import type { ClusterStatus } from "../../../src/common/api/cluster-status.ts";
+import { queueDefaults } from "../../../src/common/api/queues/settings.ts";
+import { dashboardOf, healthOf } from "../../../src/dashboard/data/cluster-health.ts";
+import { logRows, queueConcerns } from "../../../src/dashboard/data/concerns.ts";
+import { unreadAt } from "../../../src/service/cursors/unread.ts";
+import { dashboardAssets } from "../../../src/gen/dashboard-assets.ts";
+import { formatted, pageOf, recordOf, visible } from "../../../src/dashboard/data/record-text.ts";
 import {
   latencyOf,
   niceAbove,
@@ -25,12 +25,12 @@ import {
   rateOf,
   stepsOf,
   withPoint,
-} from "../../../src/dashboard/data/samples.js";
-import type { Point } from "../../../src/dashboard/data/samples.js";
-import { Access } from "../../../src/security/access.js";
-import { filesUnder, read, root } from "../../repo/tidy/tree.js";
-import { accessContent, bearer } from "../../support/security/tokens.js";
-import { call, expectProblem, jsonOf, post, startGateway } from "./harness.js";
+} from "../../../src/dashboard/data/samples.ts";
+import type { Point } from "../../../src/dashboard/data/samples.ts";
+import { Access } from "../../../src/security/access.ts";
+import { filesUnder, read, root } from "../../repo/tidy/tree.ts";
+import { accessContent, bearer } from "../../support/security/tokens.ts";
+import { call, expectProblem, jsonOf, post, startGateway } from "./harness.ts";
 
 const sources = filesUnder("src/dashboard").filter((path) => !path.endsWith(".json"));
 const page = dashboardAssets["index.html"] ?? "";

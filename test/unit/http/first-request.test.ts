@@ -1,7 +1,7 @@
 /** What the server tells somebody who types a request for the first time. */
 import { expect, test } from "vitest";
 
-import { call, expectProblem, jsonOf, startGateway } from "./harness.js";
+import { call, expectProblem, jsonOf, startGateway } from "./harness.ts";
 
 const form = "application/x-www-form-urlencoded";
 const envelope = '{"message": "hello", "w": 3}';

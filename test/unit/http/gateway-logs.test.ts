@@ -5,14 +5,14 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
-import { startGateway } from "../../../src/agent/gateway.js";
-import { nodeOptions } from "../../../src/agent/options/options.js";
-import type { RunningGateway } from "../../../src/agent/running-gateway.js";
-import { startNode } from "../../../src/index.js";
-import type { RunningNode } from "../../../src/index.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { CallStream } from "../../../src/wire/call-stream.js";
-import { until } from "../../support/cluster/poll.js";
+import { startGateway } from "../../../src/agent/gateway.ts";
+import { nodeOptions } from "../../../src/agent/options/options.ts";
+import type { RunningGateway } from "../../../src/agent/running-gateway.ts";
+import { startNode } from "../../../src/index.ts";
+import type { RunningNode } from "../../../src/index.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { CallStream } from "../../../src/wire/call-stream.ts";
+import { until } from "../../support/cluster/poll.ts";
 import {
   call,
   eventually,
@@ -21,7 +21,7 @@ import {
   RawClient,
   readerOf,
   readUntil,
-} from "./harness.js";
+} from "./harness.ts";
 
 let directory: string;
 let node: RunningNode;

@@ -7,9 +7,9 @@ import { gunzipSync } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { gzipPreference } from "../../../src/http/request/accept.js";
-import { compressed, shouldCompress } from "../../../src/http/response/gzip.js";
-import { startGateway } from "./harness.js";
+import { gzipPreference } from "../../../src/http/request/accept.ts";
+import { compressed, shouldCompress } from "../../../src/http/response/gzip.ts";
+import { startGateway } from "./harness.ts";
 
 async function start() {
   const gateway = await startGateway();

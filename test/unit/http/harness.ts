@@ -7,13 +7,13 @@ import { connect } from "node:net";
 import type { Socket } from "node:net";
 import { afterEach, expect } from "vitest";
 
-import { systemBudget, systemClock } from "../../../src/common/system.js";
-import type { HttpOptions } from "../../../src/http/options.js";
-import { openApi } from "../../../src/http/routes/routes.js";
-import { HttpServer } from "../../../src/http/server.js";
-import type { Access } from "../../../src/security/access.js";
-import type { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { MemoryNode, memoryServices } from "./memory-services.js";
+import { systemBudget, systemClock } from "../../../src/common/system.ts";
+import type { HttpOptions } from "../../../src/http/options.ts";
+import { openApi } from "../../../src/http/routes/routes.ts";
+import { HttpServer } from "../../../src/http/server.ts";
+import type { Access } from "../../../src/security/access.ts";
+import type { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { MemoryNode, memoryServices } from "./memory-services.ts";
 
 export interface Gateway {
   readonly node: MemoryNode;

@@ -5,11 +5,11 @@ import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import type { HttpOptions } from "../../../src/http/options.js";
-import { Access } from "../../../src/security/access.js";
-import { accessContent, tokenOf } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { HttpOptions } from "../../../src/http/options.ts";
+import { Access } from "../../../src/security/access.ts";
+import { accessContent, tokenOf } from "../../support/security/tokens.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 import {
   call,
   eventually,
@@ -18,8 +18,8 @@ import {
   RawClient,
   send,
   startGateway,
-} from "./harness.js";
-import type { Gateway } from "./harness.js";
+} from "./harness.ts";
+import type { Gateway } from "./harness.ts";
 
 const gzip = { "content-encoding": "gzip" };
 const padding = Buffer.alloc(4);

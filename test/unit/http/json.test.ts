@@ -4,17 +4,17 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { finish } from "../../../src/common/work-budget.js";
-import type { Steps } from "../../../src/common/work-budget.js";
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { parseJsonAppend } from "../../../src/http/request/append-body.js";
-import { isShortJson, scanJson, scanJsonAtOnce } from "../../../src/http/request/json-scan.js";
+import { finish } from "../../../src/common/work-budget.ts";
+import type { Steps } from "../../../src/common/work-budget.ts";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { parseJsonAppend } from "../../../src/http/request/append-body.ts";
+import { isShortJson, scanJson, scanJsonAtOnce } from "../../../src/http/request/json-scan.ts";
 import {
   recordJson,
   recordJsonInSteps,
   timestampText,
-} from "../../../src/http/response/representation.js";
-import { call, eventually, jsonOf, nodeLimits, RawClient, startGateway } from "./harness.js";
+} from "../../../src/http/response/representation.ts";
+import { call, eventually, jsonOf, nodeLimits, RawClient, startGateway } from "./harness.ts";
 
 function scanned(text: string): unknown {
   const result = finish(scanJson(Buffer.from(text)));

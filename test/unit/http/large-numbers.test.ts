@@ -1,8 +1,8 @@
 /** Offsets and sequences in requests to a log that has had trillions of records. */
 import { expect, test } from "vitest";
 
-import { call, post, startGateway } from "./harness.js";
-import type { Gateway } from "./harness.js";
+import { call, post, startGateway } from "./harness.ts";
+import type { Gateway } from "./harness.ts";
 
 const large = Number.MAX_SAFE_INTEGER - 1;
 const bytes = {

@@ -1,8 +1,8 @@
 /** How many pages and large records the gateway reads at the same time. */
 import { expect, test } from "vitest";
 
-import { Semaphore } from "../../../src/common/semaphore.js";
-import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.js";
+import { Semaphore } from "../../../src/common/semaphore.ts";
+import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.ts";
 
 const oneAtOnce = { largeReadsInFlightMax: 1, largeReadsWaitingMax: 1 };
 

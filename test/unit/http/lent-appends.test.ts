@@ -2,19 +2,19 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
+import { ProglogError } from "../../../src/common/errors.ts";
 import {
   countRecords,
   decodeRecord,
   encodeRecords,
   recordPosition,
-} from "../../../src/common/record.js";
-import { LentAppends, tryMsMin } from "../../../src/http/routes/lent-appends.js";
-import type { Attempt, Borrower } from "../../../src/http/routes/lent-appends.js";
-import { ProducerPool } from "../../../src/http/routes/producer-pool.js";
-import type { AppendAnswer, AppendRequest } from "../../../src/service/api.js";
-import { certaintyMs, Producers } from "../../../src/state-machine/producers.js";
-import { ManualClock } from "../client/manual-clock.js";
+} from "../../../src/common/record.ts";
+import { LentAppends, tryMsMin } from "../../../src/http/routes/lent-appends.ts";
+import type { Attempt, Borrower } from "../../../src/http/routes/lent-appends.ts";
+import { ProducerPool } from "../../../src/http/routes/producer-pool.ts";
+import type { AppendAnswer, AppendRequest } from "../../../src/service/api.ts";
+import { certaintyMs, Producers } from "../../../src/state-machine/producers.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 const logs = { newProducerId: () => "~server" };
 const lost = new ProglogError("outcome-unknown", "No answer came.", { retryable: true });

@@ -4,19 +4,19 @@
  */
 import { randomUUID } from "node:crypto";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import type { LeaderHint } from "../../../src/common/errors.js";
-import { systemClock } from "../../../src/common/system.js";
-import { cursorError, unknownLog } from "../../../src/replica/refusals.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { LeaderHint } from "../../../src/common/errors.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { cursorError, unknownLog } from "../../../src/replica/refusals.ts";
 import type {
   CursorDescription,
   CursorRequest,
   CursorsService,
   LogDescription,
-} from "../../../src/service/api.js";
-import { MemoryLog } from "../../support/memory-log.js";
-import { servicesOf } from "../service/calls.js";
-import { ClusterWorld } from "../service/cluster-world.js";
+} from "../../../src/service/api.ts";
+import { MemoryLog } from "../../support/memory-log.ts";
+import { servicesOf } from "../service/calls.ts";
+import { ClusterWorld } from "../service/cluster-world.ts";
 
 export { MemoryLog };
 

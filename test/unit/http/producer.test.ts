@@ -2,9 +2,9 @@
 import { get } from "node:http";
 import { describe, expect, test } from "vitest";
 
-import { call, expectProblem, jsonOf, post, RawClient, send, startGateway } from "./harness.js";
-import type { Gateway } from "./harness.js";
-import { MemoryNode } from "./memory-services.js";
+import { call, expectProblem, jsonOf, post, RawClient, send, startGateway } from "./harness.ts";
+import type { Gateway } from "./harness.ts";
+import { MemoryNode } from "./memory-services.ts";
 
 const idBytesMax = 126;
 

@@ -1,9 +1,9 @@
 /** GET /Data for one record or a page of records. */
 import { describe, expect, test } from "vitest";
 
-import { parseTimestamp } from "../../../src/common/api/time-text.js";
-import { preferredType } from "../../../src/http/request/accept.js";
-import { call, eventually, expectProblem, jsonOf, post, startGateway } from "./harness.js";
+import { parseTimestamp } from "../../../src/common/api/time-text.ts";
+import { preferredType } from "../../../src/http/request/accept.ts";
+import { call, eventually, expectProblem, jsonOf, post, startGateway } from "./harness.ts";
 
 describe("one record", () => {
   test("has a strong tag, and caches must ask the node again before they use the record", async () => {

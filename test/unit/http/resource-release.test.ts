@@ -1,8 +1,8 @@
 /** Every request and every stream releases the memory and the permits that it took. */
 import { expect, test } from "vitest";
 
-import { call, startGateway, eventually, readerOf } from "./harness.js";
-import type { Gateway } from "./harness.js";
+import { call, startGateway, eventually, readerOf } from "./harness.ts";
+import type { Gateway } from "./harness.ts";
 
 const padding = " ".repeat(400);
 const json = "application/json";

@@ -4,9 +4,9 @@ import { isUtf8 } from "node:buffer";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { finish } from "../../../src/common/work-budget.js";
-import { splitBody } from "../../../src/http/request/split-body.js";
-import type { BodyMode } from "../../../src/http/request/split-body.js";
+import { finish } from "../../../src/common/work-budget.ts";
+import { splitBody } from "../../../src/http/request/split-body.ts";
+import type { BodyMode } from "../../../src/http/request/split-body.ts";
 
 const runs = { seed: 1, numRuns: 300 };
 const recordBytesMax = 2 ** 20;

@@ -3,11 +3,11 @@ import { getEventListeners } from "node:events";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { systemBudget, systemClock } from "../../../src/common/system.js";
-import { eventBatches } from "../../../src/http/response/event-source.js";
-import { outvoted } from "../../../src/replica/refusals.js";
-import { ManualClock, turns } from "../client/manual-clock.js";
-import { manualClock } from "../storage/simulated.js";
+import { systemBudget, systemClock } from "../../../src/common/system.ts";
+import { eventBatches } from "../../../src/http/response/event-source.ts";
+import { outvoted } from "../../../src/replica/refusals.ts";
+import { ManualClock, turns } from "../client/manual-clock.ts";
+import { manualClock } from "../storage/simulated.ts";
 import {
   call,
   eventually,
@@ -17,9 +17,9 @@ import {
   readerOf,
   readUntil,
   startGateway,
-} from "./harness.js";
-import type { Gateway } from "./harness.js";
-import { MemoryNode } from "./memory-services.js";
+} from "./harness.ts";
+import type { Gateway } from "./harness.ts";
+import { MemoryNode } from "./memory-services.ts";
 
 const ndjson = { headers: { accept: "application/x-ndjson" } };
 const events = { headers: { accept: "text/event-stream" } };

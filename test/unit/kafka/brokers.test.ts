@@ -3,12 +3,12 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
-import { plainCaller } from "../../../src/common/caller.js";
-import { Brokers } from "../../../src/kafka/brokers.js";
-import { Session } from "../../../src/kafka/session.js";
-import type { SessionApi } from "../../../src/kafka/session.js";
-import { tablesWith } from "./random-requests.js";
+import type { ClusterStatus } from "../../../src/common/api/cluster-status.ts";
+import { plainCaller } from "../../../src/common/caller.ts";
+import { Brokers } from "../../../src/kafka/brokers.ts";
+import { Session } from "../../../src/kafka/session.ts";
+import type { SessionApi } from "../../../src/kafka/session.ts";
+import { tablesWith } from "./random-requests.ts";
 
 interface World {
   readonly self?: string;

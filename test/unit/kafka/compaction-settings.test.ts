@@ -1,13 +1,13 @@
 /** How Kafka's settings for compaction and tiered storage become those of a log, and back. */
 import { beforeEach, expect, test } from "vitest";
 
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import type { In, Name, Out } from "../../../src/common/api/operations.js";
-import type { Config } from "../../../src/kafka/admin/settings.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
-import type { Failure } from "../../../src/kafka/wire/codes.js";
-import { everyLog } from "../../../src/security/log-scope.js";
-import { RecordNode } from "./records/record-node.js";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import type { In, Name, Out } from "../../../src/common/api/operations.ts";
+import type { Config } from "../../../src/kafka/admin/settings.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import type { Failure } from "../../../src/kafka/wire/codes.ts";
+import { everyLog } from "../../../src/security/log-scope.ts";
+import { RecordNode } from "./records/record-node.ts";
 
 const policy = "cleanup.policy";
 const [lag, retention] = ["min.compaction.lag.ms", "delete.retention.ms"];

@@ -3,20 +3,20 @@ import { Duplex } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import { plainCaller } from "../../../src/common/caller.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { mapEach } from "../../../src/kafka/admin/parts.js";
-import { api } from "../../../src/kafka/api.js";
-import type { Answer, KafkaCall } from "../../../src/kafka/api.js";
-import { Connection } from "../../../src/kafka/connection.js";
-import { SharedMemory } from "../../../src/kafka/memory.js";
-import { Session } from "../../../src/kafka/session.js";
-import { bytes, int8, list } from "../../../src/kafka/wire/types.js";
-import { Access } from "../../../src/security/access.js";
-import { encodeRequest, framed } from "../../e2e/kafka/raw-client.js";
-import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock, turns } from "../client/manual-clock.js";
+import { present } from "../../../src/common/assert.ts";
+import { plainCaller } from "../../../src/common/caller.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { mapEach } from "../../../src/kafka/admin/parts.ts";
+import { api } from "../../../src/kafka/api.ts";
+import type { Answer, KafkaCall } from "../../../src/kafka/api.ts";
+import { Connection } from "../../../src/kafka/connection.ts";
+import { SharedMemory } from "../../../src/kafka/memory.ts";
+import { Session } from "../../../src/kafka/session.ts";
+import { bytes, int8, list } from "../../../src/kafka/wire/types.ts";
+import { Access } from "../../../src/security/access.ts";
+import { encodeRequest, framed } from "../../e2e/kafka/raw-client.ts";
+import { accessContent } from "../../support/security/tokens.ts";
+import { ManualClock, turns } from "../client/manual-clock.ts";
 
 const kibibyte = 1024;
 const messages = {

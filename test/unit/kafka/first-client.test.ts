@@ -1,14 +1,14 @@
 /** What a node that can't catch up tells its first Kafka client. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import { metadataApis } from "../../../src/kafka/admin/metadata.js";
-import type { AdminParts } from "../../../src/kafka/admin/parts.js";
-import type { KafkaCall } from "../../../src/kafka/api.js";
-import { Brokers } from "../../../src/kafka/brokers.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestNode } from "../../../src/testing/index.js";
-import { startBucketCluster } from "../../support/bucket-cluster.js";
+import { present } from "../../../src/common/assert.ts";
+import { metadataApis } from "../../../src/kafka/admin/metadata.ts";
+import type { AdminParts } from "../../../src/kafka/admin/parts.ts";
+import type { KafkaCall } from "../../../src/kafka/api.ts";
+import { Brokers } from "../../../src/kafka/brokers.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestNode } from "../../../src/testing/index.ts";
+import { startBucketCluster } from "../../support/bucket-cluster.ts";
 
 const listed = { topics: expect.arrayContaining([expect.objectContaining({ name: "t" })]) as [] };
 

@@ -1,18 +1,18 @@
 /** Groups across elections and restarts, and static members. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
-import type { Joined } from "../../../src/kafka/groups/group.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
-import { GroupTable } from "../../../src/state-machine/kafka/group-table.js";
+import type { GroupLimits } from "../../../src/kafka/groups/coordinator.ts";
+import type { Joined } from "../../../src/kafka/groups/group.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import { GroupTable } from "../../../src/state-machine/kafka/group-table.ts";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { ReplicaNet, until } from "../replica/replica-net.js";
-import { settled } from "../storage/simulated.js";
-import { Node, outside, subscription } from "./group-node.js";
+} from "../../../src/storage/checkpoint/checkpoint-text.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { ReplicaNet, until } from "../replica/replica-net.ts";
+import { settled } from "../storage/simulated.ts";
+import { Node, outside, subscription } from "./group-node.ts";
 
 let net: ReplicaNet;
 let nodes: Map<string, Node>;

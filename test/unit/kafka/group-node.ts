@@ -1,19 +1,19 @@
 /** The APIs of groups on one of three real replicas, with a clock that the test moves. */
-import { present } from "../../../src/common/assert.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import type { Api, KafkaCall } from "../../../src/kafka/api.js";
-import { groupApis } from "../../../src/kafka/groups/apis.js";
-import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
-import type { Joined, Membership } from "../../../src/kafka/groups/group.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
-import { Cursors } from "../../../src/service/cursors/cursors.js";
-import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
-import { Topics } from "../../../src/service/kafka/topics.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import type { ReplicaNet } from "../replica/replica-net.js";
-import { manualClock, settled } from "../storage/simulated.js";
+import { present } from "../../../src/common/assert.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import type { Api, KafkaCall } from "../../../src/kafka/api.ts";
+import { groupApis } from "../../../src/kafka/groups/apis.ts";
+import type { GroupLimits } from "../../../src/kafka/groups/coordinator.ts";
+import type { Joined, Membership } from "../../../src/kafka/groups/group.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import { Cursors } from "../../../src/service/cursors/cursors.ts";
+import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.ts";
+import { Topics } from "../../../src/service/kafka/topics.ts";
+import type { PeerCalls } from "../../../src/service/peer-calls.ts";
+import type { ReplicaNet } from "../replica/replica-net.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
 
 const retention = { retentionBytes: 0, retentionMs: 0 };
 export const outside = { generation: -1, memberId: "" };

@@ -1,17 +1,17 @@
 /** The APIs of groups, over three real replicas and with a clock that the test moves. */
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { fullScanWork } from "../../../src/kafka/api.js";
-import type { KafkaCall } from "../../../src/kafka/api.js";
-import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
-import { operationsNotAsked } from "../../../src/kafka/wire/operations.js";
-import { Reader } from "../../../src/kafka/wire/reader.js";
-import { cursorNameOf, groupOf } from "../../../src/service/kafka/group-names.js";
-import { ReplicaNet, until } from "../replica/replica-net.js";
-import { settled } from "../storage/simulated.js";
-import { Node, outside, subscription } from "./group-node.js";
-import type { ByTopic, CallOverrides, Outcome } from "./group-node.js";
+import { fullScanWork } from "../../../src/kafka/api.ts";
+import type { KafkaCall } from "../../../src/kafka/api.ts";
+import type { GroupLimits } from "../../../src/kafka/groups/coordinator.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import { operationsNotAsked } from "../../../src/kafka/wire/operations.ts";
+import { Reader } from "../../../src/kafka/wire/reader.ts";
+import { cursorNameOf, groupOf } from "../../../src/service/kafka/group-names.ts";
+import { ReplicaNet, until } from "../replica/replica-net.ts";
+import { settled } from "../storage/simulated.ts";
+import { Node, outside, subscription } from "./group-node.ts";
+import type { ByTopic, CallOverrides, Outcome } from "./group-node.ts";
 
 const dayMs = 86_400_000;
 const reader: CallOverrides = { may: (right) => right === "read" };

@@ -5,12 +5,12 @@
  */
 import { expect, test } from "vitest";
 
-import { decodeRequest, encodeResponse } from "../../../src/kafka/wire/messages.js";
-import { itemCountMax, MalformedError } from "../../../src/kafka/wire/reader.js";
-import { bytes, list, struct } from "../../../src/kafka/wire/types.js";
-import { decodeResponse, encodeRequest } from "../../e2e/kafka/raw-client.js";
-import { randomRequest, tables } from "./random-requests.js";
-import { damaged, forSeeds, fuzzing, randomBytes } from "./records/seeds.js";
+import { decodeRequest, encodeResponse } from "../../../src/kafka/wire/messages.ts";
+import { itemCountMax, MalformedError } from "../../../src/kafka/wire/reader.ts";
+import { bytes, list, struct } from "../../../src/kafka/wire/types.ts";
+import { decodeResponse, encodeRequest } from "../../e2e/kafka/raw-client.ts";
+import { randomRequest, tables } from "./random-requests.ts";
+import { damaged, forSeeds, fuzzing, randomBytes } from "./records/seeds.ts";
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 

@@ -1,9 +1,9 @@
 /** What `--kafka-partitions` and `--kafka-auto-create` decide, and how a broker shows them. */
 import { beforeEach, expect, test } from "vitest";
 
-import { codes } from "../../../src/kafka/wire/codes.js";
-import { uuid } from "../../../src/kafka/wire/types.js";
-import { RecordNode } from "./records/record-node.js";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import { uuid } from "../../../src/kafka/wire/types.ts";
+import { RecordNode } from "./records/record-node.ts";
 
 let node: RecordNode;
 

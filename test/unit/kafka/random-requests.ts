@@ -1,13 +1,13 @@
 /** Well-formed requests with random contents, for every API and version that a listener offers. */
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { supportedApis } from "../../../src/kafka/api-versions.js";
-import { Brokers } from "../../../src/kafka/brokers.js";
-import type { Tables } from "../../../src/kafka/wire/messages.js";
-import { Reader } from "../../../src/kafka/wire/reader.js";
-import type { Layout } from "../../../src/kafka/wire/reader.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { supportedApis } from "../../../src/kafka/api-versions.ts";
+import { Brokers } from "../../../src/kafka/brokers.ts";
+import type { Tables } from "../../../src/kafka/wire/messages.ts";
+import { Reader } from "../../../src/kafka/wire/reader.ts";
+import type { Layout } from "../../../src/kafka/wire/reader.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 /** Stands for the services of a node. No handler runs, so nothing depends on what they answer. */
 const anything: never = new Proxy(() => undefined, {

@@ -1,21 +1,21 @@
 /** What every API answers while the leader is missing, slow or deposed. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { supportedApis } from "../../../src/kafka/api-versions.js";
-import type { Api } from "../../../src/kafka/api.js";
-import { Brokers } from "../../../src/kafka/brokers.js";
-import { retriedCodes, withRetriedCodes } from "../../../src/kafka/retried-codes.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
-import { uuid } from "../../../src/kafka/wire/types.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { batchOf, recordWith } from "../../support/kafka-batches.js";
-import { subscription } from "./group-node.js";
-import { randomRequest, tables } from "./random-requests.js";
-import { anyCall } from "./records/record-node.js";
+import { present } from "../../../src/common/assert.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { supportedApis } from "../../../src/kafka/api-versions.ts";
+import type { Api } from "../../../src/kafka/api.ts";
+import { Brokers } from "../../../src/kafka/brokers.ts";
+import { retriedCodes, withRetriedCodes } from "../../../src/kafka/retried-codes.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
+import { uuid } from "../../../src/kafka/wire/types.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { batchOf, recordWith } from "../../support/kafka-batches.ts";
+import { subscription } from "./group-node.ts";
+import { randomRequest, tables } from "./random-requests.ts";
+import { anyCall } from "./records/record-node.ts";
 
 type Node = TestCluster["nodes"][number];
 /** The codes in each API's answer other than `none`, by their names; or `close`. */

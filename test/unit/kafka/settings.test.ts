@@ -1,11 +1,11 @@
 /** Which settings a topic takes, and what becomes of bad ones that it has stored. */
 import { expect, test } from "vitest";
 
-import { removalDefaults } from "../../../src/common/api/cleaning/removal.js";
-import type { AdminParts } from "../../../src/kafka/admin/parts.js";
-import { describeTopic, topicSettings, writeRulesOf } from "../../../src/kafka/admin/settings.js";
-import type { Config } from "../../../src/kafka/admin/settings.js";
-import { codes } from "../../../src/kafka/wire/codes.js";
+import { removalDefaults } from "../../../src/common/api/cleaning/removal.ts";
+import type { AdminParts } from "../../../src/kafka/admin/parts.ts";
+import { describeTopic, topicSettings, writeRulesOf } from "../../../src/kafka/admin/settings.ts";
+import type { Config } from "../../../src/kafka/admin/settings.ts";
+import { codes } from "../../../src/kafka/wire/codes.ts";
 
 const defaults = { retentionBytes: 0, retentionMs: 5000 };
 const parts = {

@@ -1,8 +1,8 @@
 /** When a node turns Kafka's clients away. */
 import { expect, test } from "vitest";
 
-import { Unavailability } from "../../../src/kafka/unavailability.js";
-import { manualClock } from "../storage/simulated.js";
+import { Unavailability } from "../../../src/kafka/unavailability.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 test.each([
   [600, 2000],

@@ -4,11 +4,11 @@
  */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { Autopilot } from "../../../src/membership/autopilot.js";
-import type { ConfigurationChange, Member, NodeId, RaftStatus } from "../../../src/raft/index.js";
-import { Background } from "../../../src/replica/background.js";
-import { manualClock, settled } from "../storage/simulated.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Autopilot } from "../../../src/membership/autopilot.ts";
+import type { ConfigurationChange, Member, NodeId, RaftStatus } from "../../../src/raft/index.ts";
+import { Background } from "../../../src/replica/background.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
 
 const patienceMs = 3000;
 const lookMs = 200;

@@ -5,13 +5,13 @@
  */
 import { expect, test } from "vitest";
 
-import { Formation } from "../../../src/membership/formation.js";
-import type { FormAnswer, FormRequest } from "../../../src/service/api.js";
-import type { Member } from "../../../src/raft/index.js";
-import type { FormationState } from "../../../src/storage/identity.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
-import { Simulation } from "../../../src/testing/simulation.js";
+import { Formation } from "../../../src/membership/formation.ts";
+import type { FormAnswer, FormRequest } from "../../../src/service/api.ts";
+import type { Member } from "../../../src/raft/index.ts";
+import type { FormationState } from "../../../src/storage/identity.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
+import { Simulation } from "../../../src/testing/simulation.ts";
 
 const settleMs = 1500;
 

@@ -1,9 +1,9 @@
 /** Which answers from an address of `--join` stop a node that is its cluster's only member. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { JoinCheck } from "../../../src/membership/join-check.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { manualClock } from "../storage/simulated.js";
+import { JoinCheck } from "../../../src/membership/join-check.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 const memberOf = (name: string) => ({
   id: name,

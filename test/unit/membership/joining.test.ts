@@ -1,10 +1,10 @@
 /** Joining: every address is asked until one accepts the node, or refuses it permanently. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { join } from "../../../src/membership/joining.js";
-import type { JoinParts } from "../../../src/membership/joining.js";
-import { manualClock, randomFrom, settled } from "../storage/simulated.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { join } from "../../../src/membership/joining.ts";
+import type { JoinParts } from "../../../src/membership/joining.ts";
+import { manualClock, randomFrom, settled } from "../storage/simulated.ts";
 
 const self = { id: "me", name: "me", rpcAddr: "me:1", httpAddr: "me:2" };
 

@@ -3,8 +3,8 @@
  */
 import { expect, test, vi } from "vitest";
 
-import { tunedCluster } from "../../support/tuned-cluster.js";
-import { coreOf } from "../service/cleaning/world.js";
+import { tunedCluster } from "../../support/tuned-cluster.ts";
+import { coreOf } from "../service/cleaning/world.ts";
 
 /** Each text has one letter for each node. */
 async function zoned(zones: string, wishes: string) {

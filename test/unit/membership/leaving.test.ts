@@ -1,10 +1,10 @@
 /** A leaving member asks until it's removed, is refused, or runs out of time. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { leave } from "../../../src/membership/leaving.js";
-import { Departures } from "../../../src/service/cluster/departures.js";
-import { manualClock, settled } from "../storage/simulated.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { leave } from "../../../src/membership/leaving.ts";
+import { Departures } from "../../../src/service/cluster/departures.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
 
 const noLeader = new ProglogError("no-leader", "An election is under way.");
 const allStop = new ProglogError("unsafe-change", "All are stopping.", { retryable: false });

@@ -2,13 +2,13 @@
  * A node's own membership, without a network. Its Raft group, its disk and the other nodes do what
  * a test says.
  */
-import { ProglogError } from "../../../src/common/errors.js";
-import type { Joined } from "../../../src/membership/joining.js";
-import { OwnMembership } from "../../../src/membership/own-membership.js";
-import type { OwnMembershipParts } from "../../../src/membership/own-membership.js";
-import type { Member } from "../../../src/raft/index.js";
-import type { FormAnswer, FormRequest, JoinRequest } from "../../../src/service/api.js";
-import { manualClock, randomFrom, settled } from "../storage/simulated.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { Joined } from "../../../src/membership/joining.ts";
+import { OwnMembership } from "../../../src/membership/own-membership.ts";
+import type { OwnMembershipParts } from "../../../src/membership/own-membership.ts";
+import type { Member } from "../../../src/raft/index.ts";
+import type { FormAnswer, FormRequest, JoinRequest } from "../../../src/service/api.ts";
+import { manualClock, randomFrom, settled } from "../storage/simulated.ts";
 
 export function memberOf(id: string, rpcAddr = `${id}:1`): Member {
   return { id, name: id, rpcAddr, httpAddr: `${id}:2` };

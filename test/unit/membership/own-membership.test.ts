@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import type { Joined } from "../../../src/membership/joining.js";
-import { memberOf, MembershipWorld, noLeader, silent } from "./membership-world.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { Joined } from "../../../src/membership/joining.ts";
+import { memberOf, MembershipWorld, noLeader, silent } from "./membership-world.ts";
 
 const removed = new ProglogError("member-removed", "It was removed.");
 const joined: Joined = { clusterId: "c1", members: ["a", "b"].map((id) => memberOf(id)) };

@@ -4,12 +4,12 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { sleep } from "../../../src/common/clock.js";
-import { Formation } from "../../../src/membership/formation.js";
-import type { FormAnswer, FormRequest } from "../../../src/service/api.js";
-import type { Member } from "../../../src/raft/index.js";
-import type { FormationState, Pledge } from "../../../src/storage/identity.js";
-import { manualClock, randomFrom, settled } from "../storage/simulated.js";
+import { sleep } from "../../../src/common/clock.ts";
+import { Formation } from "../../../src/membership/formation.ts";
+import type { FormAnswer, FormRequest } from "../../../src/service/api.ts";
+import type { Member } from "../../../src/raft/index.ts";
+import type { FormationState, Pledge } from "../../../src/storage/identity.ts";
+import { manualClock, randomFrom, settled } from "../storage/simulated.ts";
 
 const settleMs = 1500;
 

@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { TestCluster, TestNode } from "../../../src/testing/index.js";
-import { simulatedOf, tunedCluster } from "../../support/tuned-cluster.js";
+import type { TestCluster, TestNode } from "../../../src/testing/index.ts";
+import { simulatedOf, tunedCluster } from "../../support/tuned-cluster.ts";
 
 const idOf = (node: TestNode): string => simulatedOf(node).id;
 

@@ -1,10 +1,10 @@
 /** A member that was demoted on purpose is read from last, and reports when it's cut off. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { nextToRemove } from "../../../src/membership/voters.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestNode } from "../../../src/testing/index.js";
-import { MembershipWorld, memberOf } from "./membership-world.js";
+import { nextToRemove } from "../../../src/membership/voters.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestNode } from "../../../src/testing/index.ts";
+import { MembershipWorld, memberOf } from "./membership-world.ts";
 
 const coreOf = (node: TestNode) => node.life?.core ?? expect.unreachable();
 

@@ -10,8 +10,8 @@ import {
   nextToPromote,
   nextToRemove,
   promotionBlock,
-} from "../../../src/membership/voters.js";
-import type { Configuration, Member, RaftStatus } from "../../../src/raft/index.js";
+} from "../../../src/membership/voters.ts";
+import type { Configuration, Member, RaftStatus } from "../../../src/raft/index.ts";
 
 function configuration(voters: number): Configuration {
   const members = Array.from({ length: voters }, (_, at): Member => {

@@ -1,10 +1,10 @@
 /** The series of logs, cursors and queues are bounded, and the largest lags are kept. */
 import { expect, test } from "vitest";
 
-import { queueDefaults } from "../../../src/common/api/queues/settings.js";
-import { finish } from "../../../src/common/work-budget.js";
-import { boundedText, emptyReading } from "../../../src/observability/bounded-gauges.js";
-import type { BoundedReading } from "../../../src/observability/bounded-gauges.js";
+import { queueDefaults } from "../../../src/common/api/queues/settings.ts";
+import { finish } from "../../../src/common/work-budget.ts";
+import { boundedText, emptyReading } from "../../../src/observability/bounded-gauges.ts";
+import type { BoundedReading } from "../../../src/observability/bounded-gauges.ts";
 
 const counts = { waiting: 0, active: 0, delayed: 0, dead: 0, done: 0, skipped: 0 };
 const queue = { ...queueDefaults, ...counts, log: "l", id: 1, oldestMs: 1500, workers: [] };

@@ -1,7 +1,7 @@
 /** The metrics page shows what is true at the moment of the scrape. */
 import { expect, test } from "vitest";
 
-import { MetricsPage } from "../../../src/observability/gauges.js";
+import { MetricsPage } from "../../../src/observability/gauges.ts";
 
 test("a gauge with a label has exactly the values of the last reading", async () => {
   let lags: readonly (readonly [string, number])[] = [];

@@ -1,10 +1,10 @@
 /** What a line of the log contains, and what it must never contain. */
 import { expect, test } from "vitest";
 
-import type { Clock } from "../../../src/common/clock.js";
-import type { LogLevel, ProcessLogger } from "../../../src/observability/logger.js";
-import { createLogger, readableFormat } from "../../../src/observability/process-logger.js";
-import type { LineFormat } from "../../../src/observability/process-logger.js";
+import type { Clock } from "../../../src/common/clock.ts";
+import type { LogLevel, ProcessLogger } from "../../../src/observability/logger.ts";
+import { createLogger, readableFormat } from "../../../src/observability/process-logger.ts";
+import type { LineFormat } from "../../../src/observability/process-logger.ts";
 
 const clock: Clock = {
   now: () => 0,

@@ -1,7 +1,7 @@
 /** How busy the event loop is: lasting load counts, and a spike hardly does. */
 import { expect, test } from "vitest";
 
-import { LoopLoad } from "../../../src/observability/loop-load.js";
+import { LoopLoad } from "../../../src/observability/loop-load.ts";
 
 function start() {
   const times = { nowMs: 1000, activeMs: 300 };

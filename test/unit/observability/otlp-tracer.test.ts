@@ -8,11 +8,11 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openTracer } from "../../../src/agent/tracer.js";
-import type { TracedRequest, Tracer } from "../../../src/observability/tracing.js";
-import { chained } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { TraceCollector } from "./trace-collector.js";
+import { openTracer } from "../../../src/agent/tracer.ts";
+import type { TracedRequest, Tracer } from "../../../src/observability/tracing.ts";
+import { chained } from "../../support/security/certificates.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { TraceCollector } from "./trace-collector.ts";
 
 /** A clock whose wall time can be changed without the other. */
 class WallClock extends ManualClock {

@@ -1,9 +1,9 @@
 /** OpenTelemetry's environment variables mean what its specification says. */
 import { expect, test } from "vitest";
 
-import { resolveOptions } from "../../../src/agent/options/option-sources.js";
-import { readTraceSettings } from "../../../src/observability/trace-settings.js";
-import type { Environment, TraceSettings } from "../../../src/observability/trace-settings.js";
+import { resolveOptions } from "../../../src/agent/options/option-sources.ts";
+import { readTraceSettings } from "../../../src/observability/trace-settings.ts";
+import type { Environment, TraceSettings } from "../../../src/observability/trace-settings.ts";
 
 const base = "http://collector:4318";
 

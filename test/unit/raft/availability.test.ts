@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { TimedCluster } from "./timed-cluster.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { TimedCluster } from "./timed-cluster.ts";
 
 const promisedMs = 5000;
 const caseCount = Number(process.env["RAFT_CASE_COUNT"] ?? 100);

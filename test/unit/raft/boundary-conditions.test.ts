@@ -1,9 +1,9 @@
 /** Boundary conditions of one Raft core, and what it forgets when its role changes. */
 import { expect, test } from "vitest";
 
-import type { Effect, Entry } from "../../../src/raft/index.js";
-import { commands, LoneCore, only, sent } from "./lone-core.js";
-import { configurationOf } from "./network.js";
+import type { Effect, Entry } from "../../../src/raft/index.ts";
+import { commands, LoneCore, only, sent } from "./lone-core.ts";
+import { configurationOf } from "./network.ts";
 
 const configuration = configurationOf(["1", "2", "3"]);
 

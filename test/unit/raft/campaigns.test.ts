@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { Effect } from "../../../src/raft/index.js";
-import { LoneCore, commands, only, sent } from "./lone-core.js";
+import type { Effect } from "../../../src/raft/index.ts";
+import { LoneCore, commands, only, sent } from "./lone-core.ts";
 
 const five = ["1", "2", "3", "4", "5"];
 

@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { lastAnswer, ledCluster, sentOf } from "./cluster.js";
-import { member } from "./network.js";
-import type { Network } from "./network.js";
+import { lastAnswer, ledCluster, sentOf } from "./cluster.ts";
+import { member } from "./network.ts";
+import type { Network } from "./network.ts";
 
 /** Delivers messages and syncs disks for some ticks. Nothing is fetched or read from disk. */
 function pass(network: Network, ticks: number): void {

@@ -4,11 +4,11 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { ConfigurationChange, Member } from "../../../src/raft/index.js";
-import { ledCluster } from "./cluster.js";
-import { LoneCore, only } from "./lone-core.js";
-import { member } from "./network.js";
-import type { Network } from "./network.js";
+import type { ConfigurationChange, Member } from "../../../src/raft/index.ts";
+import { ledCluster } from "./cluster.ts";
+import { LoneCore, only } from "./lone-core.ts";
+import { member } from "./network.ts";
+import type { Network } from "./network.ts";
 
 let nextId = 1;
 

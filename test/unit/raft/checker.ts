@@ -6,8 +6,8 @@
  * committed, and what is durable on each node. It throws at the first violation, with the rule's
  * name.
  */
-import type { Configuration, Entry, HardState, Message, Raft } from "../../../src/raft/index.js";
-import type { LogMirror, MirrorBase } from "./log-mirror.js";
+import type { Configuration, Entry, HardState, Message, Raft } from "../../../src/raft/index.ts";
+import type { LogMirror, MirrorBase } from "./log-mirror.ts";
 
 /** The parts of a node that the checker looks at. */
 export interface Observed {

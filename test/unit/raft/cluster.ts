@@ -1,9 +1,9 @@
 /**
  * Helpers that bring a cluster of cores into the state in which a test starts.
  */
-import type { Effect, Message, RaftOptions } from "../../../src/raft/index.js";
-import { configurationOf, Network } from "./network.js";
-import type { NetworkOptions } from "./network.js";
+import type { Effect, Message, RaftOptions } from "../../../src/raft/index.ts";
+import { configurationOf, Network } from "./network.ts";
+import type { NetworkOptions } from "./network.ts";
 
 export interface ClusterOptions {
   readonly voters: number;

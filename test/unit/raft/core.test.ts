@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { clusterOf, elect, lastAnswer, ledCluster, sentOf } from "./cluster.js";
-import { member } from "./network.js";
+import { clusterOf, elect, lastAnswer, ledCluster, sentOf } from "./cluster.ts";
+import { member } from "./network.ts";
 
 describe("the core", () => {
   test("ignores an append that would cut a committed entry", () => {

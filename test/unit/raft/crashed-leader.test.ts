@@ -1,8 +1,8 @@
 /** A follower's timers after its leader's address has refused a connection (rule R-E17). */
 import { expect, test } from "vitest";
 
-import type { RaftOptions } from "../../../src/raft/index.js";
-import { configurationOf, Network } from "./network.js";
+import type { RaftOptions } from "../../../src/raft/index.ts";
+import { configurationOf, Network } from "./network.ts";
 
 /** Node 1 leads. The default timeouts are 40 and 4 ticks, and node N draws 40 + 4N ticks. */
 function start(count = 3, raft: Partial<RaftOptions> = {}, learners: string[] = []) {

@@ -1,9 +1,9 @@
 /** Voters whose disks are full (rule R-E15). */
 import { expect, test } from "vitest";
 
-import type { Fitness } from "../../../src/raft/index.js";
-import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.js";
-import { LoneCore, only, sent } from "./lone-core.js";
+import type { Fitness } from "../../../src/raft/index.ts";
+import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.ts";
+import { LoneCore, only, sent } from "./lone-core.ts";
 
 /** What the other voters say that they can spare. One that is missing is down. */
 type Spare = Record<string, number | "nothing said">;

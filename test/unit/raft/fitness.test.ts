@@ -1,9 +1,9 @@
 /** Who is fit to lead, and who may replace a failing leader (rules R-E9, R-E13). */
 import { describe, expect, test } from "vitest";
 
-import type { Effect, Fitness } from "../../../src/raft/index.js";
-import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.js";
-import { LoneCore, commands, only, sent } from "./lone-core.js";
+import type { Effect, Fitness } from "../../../src/raft/index.ts";
+import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.ts";
+import { LoneCore, commands, only, sent } from "./lone-core.ts";
 
 const five = ["1", "2", "3", "4", "5"];
 const fitnessOf = (core: LoneCore): Fitness => core.raft.status().fitness;

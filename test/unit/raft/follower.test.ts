@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { Effect, Entry } from "../../../src/raft/index.js";
-import { LoneCore, commands, only, sent } from "./lone-core.js";
-import { configurationOf } from "./network.js";
+import type { Effect, Entry } from "../../../src/raft/index.ts";
+import { LoneCore, commands, only, sent } from "./lone-core.ts";
+import { configurationOf } from "./network.ts";
 
 /** The voters 1, 2 and 3, and one learner. */
 function withLearner(id: number) {

@@ -4,10 +4,10 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { Raft } from "../../../src/raft/index.js";
-import type { Effect, Entry, Event, LogImage } from "../../../src/raft/index.js";
-import { LoneCore, commands, only, sent } from "./lone-core.js";
-import { configurationOf, testOptions } from "./network.js";
+import { Raft } from "../../../src/raft/index.ts";
+import type { Effect, Entry, Event, LogImage } from "../../../src/raft/index.ts";
+import { LoneCore, commands, only, sent } from "./lone-core.ts";
+import { configurationOf, testOptions } from "./network.ts";
 
 const five = ["1", "2", "3", "4", "5"];
 

@@ -9,9 +9,9 @@
  * Reigns have a random stream of their own, so seeds without them run as if this file didn't exist.
  * The number in the stream's name was chosen so that seeds known to find a mutant have no reigns.
  */
-import type { Message } from "../../../src/raft/index.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { Network } from "./network.js";
+import type { Message } from "../../../src/raft/index.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { Network } from "./network.ts";
 
 /** Share of the seeds that have short reigns. */
 const seedRate = 0.2;

@@ -3,9 +3,9 @@
  */
 import { expect, test } from "vitest";
 
-import { Raft, raftDefaults } from "../../../src/raft/index.js";
-import type { Effect, Message } from "../../../src/raft/index.js";
-import { configurationOf } from "./network.js";
+import { Raft, raftDefaults } from "../../../src/raft/index.ts";
+import type { Effect, Message } from "../../../src/raft/index.ts";
+import { configurationOf } from "./network.ts";
 
 test("a deposed leader installs a snapshot that contradicts its own proposals", () => {
   const configuration = configurationOf(["1", "2", "3", "4", "5"], []);

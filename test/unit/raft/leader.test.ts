@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { Effect } from "../../../src/raft/index.js";
-import { LoneCore, commands, only, sent } from "./lone-core.js";
-import { configurationOf } from "./network.js";
+import type { Effect } from "../../../src/raft/index.ts";
+import { LoneCore, commands, only, sent } from "./lone-core.ts";
+import { configurationOf } from "./network.ts";
 
 /** The index of each accepted proposal, or the reason for its refusal. */
 function verdictsOf(effects: readonly Effect[]): (number | string)[] {

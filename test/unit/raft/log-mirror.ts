@@ -11,7 +11,7 @@ import type {
   Entry,
   LogImage,
   TermRun,
-} from "../../../src/raft/index.js";
+} from "../../../src/raft/index.ts";
 
 /** Gives each distinct log prefix a number. */
 export class Chains {

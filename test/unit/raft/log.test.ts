@@ -5,9 +5,9 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { emptyLogImage } from "../../../src/raft/index.js";
-import type { Entry } from "../../../src/raft/index.js";
-import { RaftLog } from "../../../src/raft/log.js";
+import { emptyLogImage } from "../../../src/raft/index.ts";
+import type { Entry } from "../../../src/raft/index.ts";
+import { RaftLog } from "../../../src/raft/log.ts";
 
 /** The model: a plain list of entries. */
 class NaiveLog {

@@ -2,9 +2,9 @@
  * One core, node 1, without a cluster. The test plays its disk and all other nodes, and sees the
  * effects of each step. Every election timeout is 10 ticks.
  */
-import { Raft, emptyLogImage } from "../../../src/raft/index.js";
-import type { Effect, Entry, Event, Message, RaftOptions } from "../../../src/raft/index.js";
-import { configurationOf, testOptions } from "./network.js";
+import { Raft, emptyLogImage } from "../../../src/raft/index.ts";
+import type { Effect, Entry, Event, Message, RaftOptions } from "../../../src/raft/index.ts";
+import { configurationOf, testOptions } from "./network.ts";
 
 type Fields<Type extends Message["type"]> = Partial<Extract<Message, { type: Type }>>;
 

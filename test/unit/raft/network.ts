@@ -7,8 +7,8 @@
  * Nothing here uses a clock or random numbers of its own, so the same commands always give the same
  * run.
  */
-import type { Random } from "../../../src/common/random.js";
-import { Raft, raftDefaults } from "../../../src/raft/index.js";
+import type { Random } from "../../../src/common/random.ts";
+import { Raft, raftDefaults } from "../../../src/raft/index.ts";
 import type {
   Configuration,
   Effect,
@@ -19,10 +19,10 @@ import type {
   Message,
   Persist,
   RaftOptions,
-} from "../../../src/raft/index.js";
-import { Checker } from "./checker.js";
-import { Chains, describeConfiguration, describeEntry, LogMirror } from "./log-mirror.js";
-import type { MirrorBase } from "./log-mirror.js";
+} from "../../../src/raft/index.ts";
+import { Checker } from "./checker.ts";
+import { Chains, describeConfiguration, describeEntry, LogMirror } from "./log-mirror.ts";
+import type { MirrorBase } from "./log-mirror.ts";
 
 export function member(id: string): Member {
   return { id, name: `node-${id}`, rpcAddr: `127.0.0.1:70${id}`, httpAddr: `127.0.0.1:80${id}` };

@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { ConfigurationChange } from "../../../src/raft/index.js";
-import { clusterOf, elect, lastAnswer, ledCluster, sentOf, winOnly } from "./cluster.js";
-import { configurationOf, member, Network } from "./network.js";
+import type { ConfigurationChange } from "../../../src/raft/index.ts";
+import { clusterOf, elect, lastAnswer, ledCluster, sentOf, winOnly } from "./cluster.ts";
+import { configurationOf, member, Network } from "./network.ts";
 
 describe("Raft §5.1 terms", () => {
   test("§5.1 a node that sees a higher term adopts it and becomes a follower", () => {

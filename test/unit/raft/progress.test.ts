@@ -4,7 +4,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { Progress } from "../../../src/raft/progress.js";
+import { Progress } from "../../../src/raft/progress.ts";
 
 const limits = { countMax: 3, bytesMax: 100 };
 

@@ -4,9 +4,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { hasQuorum, quorumCount } from "../../../src/raft/index.js";
-import { quorumValue } from "../../../src/raft/quorum.js";
-import { member } from "./network.js";
+import { hasQuorum, quorumCount } from "../../../src/raft/index.ts";
+import { quorumValue } from "../../../src/raft/quorum.ts";
+import { member } from "./network.ts";
 
 const ids = ["1", "2", "3", "4", "5", "6", "7"];
 

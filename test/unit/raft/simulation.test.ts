@@ -7,8 +7,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { Simulation } from "./simulation.js";
-import type { Tally } from "./simulation.js";
+import { Simulation } from "./simulation.ts";
+import type { Tally } from "./simulation.ts";
 
 const only = process.env["RAFT_SEED"];
 const seedCount = Number(process.env["RAFT_SEED_COUNT"] ?? 200);

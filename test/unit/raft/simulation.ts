@@ -6,12 +6,12 @@
  * everything heals, and within a limited time the cluster must have one leader and equal logs, and
  * every read and transfer must have exactly one answer.
  */
-import { randomInteger } from "../../../src/common/random.js";
-import type { Random } from "../../../src/common/random.js";
-import { raftDefaults } from "../../../src/raft/index.js";
-import type { ConfigurationChange, Message } from "../../../src/raft/index.js";
-import { LeaderChurn } from "./leader-churn.js";
-import { configurationOf, member, Network } from "./network.js";
+import { randomInteger } from "../../../src/common/random.ts";
+import type { Random } from "../../../src/common/random.ts";
+import { raftDefaults } from "../../../src/raft/index.ts";
+import type { ConfigurationChange, Message } from "../../../src/raft/index.ts";
+import { LeaderChurn } from "./leader-churn.ts";
+import { configurationOf, member, Network } from "./network.ts";
 
 /** A small random generator (mulberry32), so that a seed means the same run everywhere. */
 export function seededRandom(seed: number): Random {

@@ -1,8 +1,8 @@
 /** A leader whose commits take longer than clients wait (rule R-E14). */
 import { expect, test } from "vitest";
 
-import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.js";
-import { LoneCore, only, sent } from "./lone-core.js";
+import { decodeMessage, encodeMessage } from "../../../src/rpc/peer/raft-codec.ts";
+import { LoneCore, only, sent } from "./lone-core.ts";
 
 const options = { commitTicksMax: 100, handoverPauseTicksMax: 500 };
 

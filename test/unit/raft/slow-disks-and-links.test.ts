@@ -1,8 +1,8 @@
 /** Disks that pause and links that are slow (rules R-E9, R-R10). */
 import { expect, test } from "vitest";
 
-import type { Effect } from "../../../src/raft/index.js";
-import { LoneCore, only, sent } from "./lone-core.js";
+import type { Effect } from "../../../src/raft/index.ts";
+import { LoneCore, only, sent } from "./lone-core.ts";
 
 /** Unfit followers don't replace a failing leader, so it has to step down by itself. */
 const fitness = "reads-stuck";

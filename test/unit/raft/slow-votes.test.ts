@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 
-import { Raft, raftDefaults } from "../../../src/raft/index.js";
-import { emptyLogImage } from "../../../src/raft/log.js";
-import { configurationOf } from "./network.js";
+import { Raft, raftDefaults } from "../../../src/raft/index.ts";
+import { emptyLogImage } from "../../../src/raft/log.ts";
+import { configurationOf } from "./network.ts";
 
 function candidateOf(voters: readonly string[], { term = 0, campaignsSoon = false } = {}) {
   const raft = new Raft(

@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 
-import type { Effect } from "../../../src/raft/index.js";
-import { LoneCore, sent } from "./lone-core.js";
+import type { Effect } from "../../../src/raft/index.ts";
+import { LoneCore, sent } from "./lone-core.ts";
 
 const electionTicks = 10;
 

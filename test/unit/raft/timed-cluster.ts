@@ -1,7 +1,7 @@
 /** Cores with the default timeouts, whose disks take time and whose links can be cut one way. */
-import { raftDefaults } from "../../../src/raft/index.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { configurationOf, Network } from "./network.js";
+import { raftDefaults } from "../../../src/raft/index.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { configurationOf, Network } from "./network.ts";
 
 /** As in a node with default options. A message takes one tick. */
 const tickMs = 15;

@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { Effect } from "../../../src/raft/index.js";
-import { clusterOf, elect, lastAnswer, ledCluster, sentOf } from "./cluster.js";
-import type { Network } from "./network.js";
+import type { Effect } from "../../../src/raft/index.ts";
+import { clusterOf, elect, lastAnswer, ledCluster, sentOf } from "./cluster.ts";
+import type { Network } from "./network.ts";
 
 /** The answers to one request or read. */
 function answersTo(network: Network, id: number): readonly Effect["type"][] {

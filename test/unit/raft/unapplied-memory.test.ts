@@ -3,9 +3,9 @@
  */
 import { expect, test } from "vitest";
 
-import { Raft, emptyLogImage, raftDefaults } from "../../../src/raft/index.js";
-import type { Entry } from "../../../src/raft/index.js";
-import { configurationOf } from "./network.js";
+import { Raft, emptyLogImage, raftDefaults } from "../../../src/raft/index.ts";
+import type { Entry } from "../../../src/raft/index.ts";
+import { configurationOf } from "./network.ts";
 
 test("entries that are durable but not applied don't all stay in memory", () => {
   const configuration = configurationOf(["1", "2", "3"], []);

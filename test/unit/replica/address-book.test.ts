@@ -1,8 +1,8 @@
 /** Where nodes can be reached, according to the nodes themselves and to the configuration. */
 import { expect, test } from "vitest";
 
-import type { Member } from "../../../src/raft/index.js";
-import { AddressBook } from "../../../src/replica/address-book.js";
+import type { Member } from "../../../src/raft/index.ts";
+import { AddressBook } from "../../../src/replica/address-book.ts";
 
 function at(id: string, host: string): Member {
   return { id, name: id, rpcAddr: `${host}:8400`, httpAddr: `${host}:5000` };

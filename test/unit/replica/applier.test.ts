@@ -4,11 +4,11 @@
  */
 import { expect, test } from "vitest";
 
-import type { Entry } from "../../../src/raft/index.js";
-import { Applier } from "../../../src/replica/applier.js";
-import type { StateMachine } from "../../../src/state-machine/state-machine.js";
-import { manualClock, settled } from "../storage/simulated.js";
-import type { ManualClock } from "../storage/simulated.js";
+import type { Entry } from "../../../src/raft/index.ts";
+import { Applier } from "../../../src/replica/applier.ts";
+import type { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
+import type { ManualClock } from "../storage/simulated.ts";
 
 /** A state machine that only counts. */
 function machineAt(index: number): StateMachine {

@@ -4,14 +4,14 @@
  */
 import { expect, test } from "vitest";
 
-import { systemBudget, systemClock } from "../../../src/common/system.js";
-import { Raft, raftDefaults } from "../../../src/raft/index.js";
-import type { Entry, Message } from "../../../src/raft/index.js";
-import { frameOf } from "../../../src/replica/entry-frame.js";
-import type { ReplicaParts } from "../../../src/replica/loop.js";
-import { Replica } from "../../../src/replica/replica.js";
-import { ReadLatency } from "../../../src/storage/disk/read-latency.js";
-import { seededRandom, testReplicaOptions, until } from "./replica-net.js";
+import { systemBudget, systemClock } from "../../../src/common/system.ts";
+import { Raft, raftDefaults } from "../../../src/raft/index.ts";
+import type { Entry, Message } from "../../../src/raft/index.ts";
+import { frameOf } from "../../../src/replica/entry-frame.ts";
+import type { ReplicaParts } from "../../../src/replica/loop.ts";
+import { Replica } from "../../../src/replica/replica.ts";
+import { ReadLatency } from "../../../src/storage/disk/read-latency.ts";
+import { seededRandom, testReplicaOptions, until } from "./replica-net.ts";
 
 const members = ["follower", "one", "other"].map((id) => ({
   id,

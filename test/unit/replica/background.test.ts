@@ -1,10 +1,10 @@
 /** The one rule for the pauses, the failures and the end of background tasks. */
 import { expect, test } from "vitest";
 
-import { InvariantError } from "../../../src/common/assert.js";
-import { Background } from "../../../src/replica/background.js";
-import { MissingLog } from "../../../src/storage/commit-log/missing-log.js";
-import { manualClock, settled } from "../storage/simulated.js";
+import { InvariantError } from "../../../src/common/assert.ts";
+import { Background } from "../../../src/replica/background.ts";
+import { MissingLog } from "../../../src/storage/commit-log/missing-log.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
 
 function start() {
   const clock = manualClock();

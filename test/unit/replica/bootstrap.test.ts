@@ -4,20 +4,20 @@
  */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { raftDefaults } from "../../../src/raft/index.js";
-import type { Member } from "../../../src/raft/index.js";
-import { openReplica } from "../../../src/replica/open-replica.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import type { CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
-import { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import type { CrashMode } from "../../../src/testing/simulated/disk.js";
-import { randomFrom } from "../storage/simulated.js";
-import { testReplicaOptions, until } from "./replica-net.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { raftDefaults } from "../../../src/raft/index.ts";
+import type { Member } from "../../../src/raft/index.ts";
+import { openReplica } from "../../../src/replica/open-replica.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import type { CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.ts";
+import { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import type { CrashMode } from "../../../src/testing/simulated/disk.ts";
+import { randomFrom } from "../storage/simulated.ts";
+import { testReplicaOptions, until } from "./replica-net.ts";
 
 const member: Member = { id: "n1", name: "n1", rpcAddr: "h:1", httpAddr: "h:2" };
 

@@ -1,10 +1,10 @@
 /** Changes of the members, transfers and trims: each gets one answer, and the right one. */
 import { beforeEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { Changes } from "../../../src/replica/changes.js";
-import { manualClock } from "../storage/simulated.js";
-import type { ManualClock } from "../storage/simulated.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Changes } from "../../../src/replica/changes.ts";
+import { manualClock } from "../storage/simulated.ts";
+import type { ManualClock } from "../storage/simulated.ts";
 
 let clock: ManualClock;
 let changes: Changes;

@@ -1,13 +1,13 @@
 /** Checkpoints: when one is taken, and that each part is durable before the next relies on it. */
 import { beforeEach, expect, test } from "vitest";
 
-import { Checkpointer } from "../../../src/replica/checkpointer.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
-import { EntryLocations } from "../../../src/storage/raft-log/entry-locations.js";
-import type { RaftLogStore } from "../../../src/storage/raft-log/raft-log.js";
-import { settled } from "../storage/simulated.js";
+import { Checkpointer } from "../../../src/replica/checkpointer.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { CommitLog } from "../../../src/storage/commit-log/commit-log.ts";
+import { EntryLocations } from "../../../src/storage/raft-log/entry-locations.ts";
+import type { RaftLogStore } from "../../../src/storage/raft-log/raft-log.ts";
+import { settled } from "../storage/simulated.ts";
 
 /** What was done, in order. */
 let steps: string[];

@@ -1,8 +1,8 @@
 /** A wait for a durable entry ends when the entry is durable, or when it never will be. */
 import { expect, test } from "vitest";
 
-import { DurableWaits } from "../../../src/replica/durable-waits.js";
-import { outcomeOf } from "../storage/simulated.js";
+import { DurableWaits } from "../../../src/replica/durable-waits.ts";
+import { outcomeOf } from "../storage/simulated.ts";
 
 test("a wait ends when its own entry is durable, and the others go on", async () => {
   let durableIndex = 4;

@@ -1,8 +1,8 @@
 /** Entries as frames: decoding returns what was encoded, and damage is never accepted. */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import type { Entry, Member } from "../../../src/raft/index.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import type { Entry, Member } from "../../../src/raft/index.ts";
 import {
   decodeEntries,
   decodeEntry,
@@ -10,9 +10,9 @@ import {
   frameOf,
   numberCommand,
   parseConfiguration,
-} from "../../../src/replica/entry-frame.js";
-import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
+} from "../../../src/replica/entry-frame.ts";
+import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.ts";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.ts";
 
 const member: Member = { id: "n1", name: "é", rpcAddr: "127.0.0.1:1", httpAddr: "127.0.0.1:2" };
 const noData = Buffer.alloc(0);

@@ -1,12 +1,12 @@
 /** Whole nodes that are unfit to lead, alone or all together (rule R-E9). */
 import { expect, test } from "vitest";
 
-import { readingOf } from "../../../src/agent/node-metrics.js";
-import { Metrics } from "../../../src/observability/metrics.js";
-import { ReadLatency } from "../../../src/storage/disk/read-latency.js";
-import type { TestCluster, TestNode } from "../../../src/testing/index.js";
-import { diskOf, simulatedOf, tunedCluster } from "../../support/tuned-cluster.js";
-import { coreOf } from "../service/cleaning/world.js";
+import { readingOf } from "../../../src/agent/node-metrics.ts";
+import { Metrics } from "../../../src/observability/metrics.ts";
+import { ReadLatency } from "../../../src/storage/disk/read-latency.ts";
+import type { TestCluster, TestNode } from "../../../src/testing/index.ts";
+import { diskOf, simulatedOf, tunedCluster } from "../../support/tuned-cluster.ts";
+import { coreOf } from "../service/cleaning/world.ts";
 
 function delayReads(node: TestNode, delayMs: number): void {
   diskOf(node).onCall = ({ operation }) => (operation === "read" ? { delayMs } : "ok");

@@ -1,11 +1,11 @@
 /** A leader raises an old disk format first, and a newer one only if all members know it. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import type { Message } from "../../../src/raft/index.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { confirmLead } from "../../../src/service/leader.js";
-import { ReplicaNet, until } from "./replica-net.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import type { Message } from "../../../src/raft/index.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { confirmLead } from "../../../src/service/leader.ts";
+import { ReplicaNet, until } from "./replica-net.ts";
 
 let net: ReplicaNet;
 

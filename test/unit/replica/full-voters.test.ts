@@ -1,7 +1,7 @@
 /** What programs and operators see while the disks of followers are full. */
 import { expect, test } from "vitest";
 
-import { simulatedOf, tunedCluster } from "../../support/tuned-cluster.js";
+import { simulatedOf, tunedCluster } from "../../support/tuned-cluster.ts";
 
 async function withFull(...names: string[]) {
   const cluster = await tunedCluster(3, () => ({ diskFreeBytesMin: 1 << 24 }));

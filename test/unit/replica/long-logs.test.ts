@@ -3,16 +3,16 @@
  */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { readingOf } from "../../../src/agent/node-metrics.js";
-import type { NodeOptions } from "../../../src/agent/options/options.js";
-import { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
-import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { KeyIndex } from "../../../src/storage/keys/key-index.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestNode } from "../../../src/testing/index.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { countingReads } from "../storage/simulated.js";
+import { readingOf } from "../../../src/agent/node-metrics.ts";
+import type { NodeOptions } from "../../../src/agent/options/options.ts";
+import { CommitLog } from "../../../src/storage/commit-log/commit-log.ts";
+import { segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import { KeyIndex } from "../../../src/storage/keys/key-index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestNode } from "../../../src/testing/index.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { countingReads } from "../storage/simulated.ts";
 
 /** Two batches of `fill` make a segment. */
 const small = { segmentBytes: 2 ** 20, tailCacheBytes: 0 };

@@ -4,23 +4,23 @@
  */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { Raft, raftDefaults } from "../../../src/raft/index.js";
-import type { Configuration, Entry, Member, Message } from "../../../src/raft/index.js";
-import type { ReplicaParts } from "../../../src/replica/loop.js";
-import type { ReplicaOptions } from "../../../src/replica/options.js";
-import { Replica } from "../../../src/replica/replica.js";
-import type { FetchedSnapshot } from "../../../src/replica/snapshot/snapshot-installer.js";
-import type { ReplicaObserver } from "../../../src/replica/watch/observer.js";
-import { producerCountMax } from "../../../src/state-machine/producers.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { ReadLatency } from "../../../src/storage/disk/read-latency.js";
-import { readHeader } from "../../../src/storage/frame.js";
-import { manualClock, outcomeOf, settled } from "../storage/simulated.js";
-import type { ManualClock } from "../storage/simulated.js";
-import { seededRandom, testReplicaOptions } from "./replica-net.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { Raft, raftDefaults } from "../../../src/raft/index.ts";
+import type { Configuration, Entry, Member, Message } from "../../../src/raft/index.ts";
+import type { ReplicaParts } from "../../../src/replica/loop.ts";
+import type { ReplicaOptions } from "../../../src/replica/options.ts";
+import { Replica } from "../../../src/replica/replica.ts";
+import type { FetchedSnapshot } from "../../../src/replica/snapshot/snapshot-installer.ts";
+import type { ReplicaObserver } from "../../../src/replica/watch/observer.ts";
+import { producerCountMax } from "../../../src/state-machine/producers.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { ReadLatency } from "../../../src/storage/disk/read-latency.ts";
+import { readHeader } from "../../../src/storage/frame.ts";
+import { manualClock, outcomeOf, settled } from "../storage/simulated.ts";
+import type { ManualClock } from "../storage/simulated.ts";
+import { seededRandom, testReplicaOptions } from "./replica-net.ts";
 
 const { tickMs } = testReplicaOptions;
 const electionMs = testReplicaOptions.electionTicks * tickMs;

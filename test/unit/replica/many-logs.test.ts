@@ -3,10 +3,10 @@ import { crc32 } from "node:zlib";
 
 import { afterEach, expect, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { ReplicaNet, until } from "./replica-net.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import { ReplicaNet, until } from "./replica-net.ts";
 
 let net: ReplicaNet;
 

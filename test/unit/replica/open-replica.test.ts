@@ -1,23 +1,23 @@
 /** How a node starts from its Raft log and its checkpoint, whichever entries each of them has. */
 import { describe, expect, test } from "vitest";
 
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { raftDefaults } from "../../../src/raft/index.js";
-import type { Configuration, Entry } from "../../../src/raft/index.js";
-import { frameOf } from "../../../src/replica/entry-frame.js";
-import { openReplica } from "../../../src/replica/open-replica.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { storeName } from "../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import type { Disk } from "../../../src/storage/disk/disk.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
-import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
-import { add, openCommitLog, smallLog } from "../storage/commit-log/commit-log-fixture.js";
-import { append, openLog } from "../storage/raft-log/raft-log-fixture.js";
-import { manualClock, quickDisk, randomFrom } from "../storage/simulated.js";
-import { testReplicaOptions } from "./replica-net.js";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { raftDefaults } from "../../../src/raft/index.ts";
+import type { Configuration, Entry } from "../../../src/raft/index.ts";
+import { frameOf } from "../../../src/replica/entry-frame.ts";
+import { openReplica } from "../../../src/replica/open-replica.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { storeName } from "../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import type { Disk } from "../../../src/storage/disk/disk.ts";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.ts";
+import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.ts";
+import { add, openCommitLog, smallLog } from "../storage/commit-log/commit-log-fixture.ts";
+import { append, openLog } from "../storage/raft-log/raft-log-fixture.ts";
+import { manualClock, quickDisk, randomFrom } from "../storage/simulated.ts";
+import { testReplicaOptions } from "./replica-net.ts";
 
 const raftLogOptions = { ...raftLogDefaults, fileBytes: 64 * 1024 };
 

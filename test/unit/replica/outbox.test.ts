@@ -5,8 +5,8 @@ import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
   Message,
-} from "../../../src/raft/index.js";
-import { Outbox } from "../../../src/replica/outbox.js";
+} from "../../../src/raft/index.ts";
+import { Outbox } from "../../../src/replica/outbox.ts";
 
 function ack(index: number, fields: Partial<AppendEntriesResponse> = {}): AppendEntriesResponse {
   return {

@@ -4,13 +4,13 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { ReplicatedLog } from "../../../src/service/records/replicated-log.js";
-import type { ReplicatedLogParts } from "../../../src/service/records/log-handle.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { ReplicaNet, append, seededRandom, texts, until } from "./replica-net.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { ReplicatedLog } from "../../../src/service/records/replicated-log.ts";
+import type { ReplicatedLogParts } from "../../../src/service/records/log-handle.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { ReplicaNet, append, seededRandom, texts, until } from "./replica-net.ts";
 
 let net: ReplicaNet;
 

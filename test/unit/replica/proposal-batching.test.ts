@@ -4,10 +4,10 @@
  */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { ProposalBatcher } from "../../../src/replica/proposal-batching.js";
-import { manualClock } from "../storage/simulated.js";
-import { append, ReplicaNet } from "./replica-net.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { ProposalBatcher } from "../../../src/replica/proposal-batching.ts";
+import { manualClock } from "../storage/simulated.ts";
+import { append, ReplicaNet } from "./replica-net.ts";
 
 /** A leader that has just proposed an entry, after it has measured its load. */
 function leader(activeShare: number, hasBacklog: boolean) {

@@ -3,21 +3,21 @@
  */
 import { beforeEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { Proposals } from "../../../src/replica/proposals.js";
-import type { Appended } from "../../../src/replica/proposals.js";
-import { refusalError } from "../../../src/replica/refusals.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { Proposals } from "../../../src/replica/proposals.ts";
+import type { Appended } from "../../../src/replica/proposals.ts";
+import { refusalError } from "../../../src/replica/refusals.ts";
 import {
   conditionBytesMax,
   conditionBytesOf,
   decodeConditions,
-} from "../../../src/state-machine/command.js";
-import type { Append } from "../../../src/state-machine/command.js";
-import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.js";
-import { framePreamble, readHeader } from "../../../src/storage/frame.js";
-import { manualClock } from "../storage/simulated.js";
-import type { ManualClock } from "../storage/simulated.js";
+} from "../../../src/state-machine/command.ts";
+import type { Append } from "../../../src/state-machine/command.ts";
+import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.ts";
+import { framePreamble, readHeader } from "../../../src/storage/frame.ts";
+import { manualClock } from "../storage/simulated.ts";
+import type { ManualClock } from "../storage/simulated.ts";
 
 let clock: ManualClock;
 let proposals: Proposals;

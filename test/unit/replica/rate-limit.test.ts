@@ -3,8 +3,8 @@
  */
 import { expect, test } from "vitest";
 
-import { RateLimit, SpareRateLimit } from "../../../src/replica/rate-limit.js";
-import { manualClock, outcomeOf, settled } from "../storage/simulated.js";
+import { RateLimit, SpareRateLimit } from "../../../src/replica/rate-limit.ts";
+import { manualClock, outcomeOf, settled } from "../storage/simulated.ts";
 
 test("bytes are allowed once their time has passed", async () => {
   const clock = manualClock();

@@ -1,9 +1,9 @@
 /** Reads that wait for the leader and for this node: each of them ends, and none too early. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { Reads } from "../../../src/replica/reads.js";
-import { outcomeOf, randomFrom } from "../storage/simulated.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Reads } from "../../../src/replica/reads.ts";
+import { outcomeOf, randomFrom } from "../storage/simulated.ts";
 
 function wait(reads: Reads, first: () => void = () => undefined): Promise<void> {
   const waiting = reads.wait(first);

@@ -1,8 +1,8 @@
 /** What a refusal tells a client: the code, what became of the request, and whether to retry. */
 import { expect, test } from "vitest";
 
-import type { Refusal } from "../../../src/raft/index.js";
-import { cursorError, refusalError } from "../../../src/replica/refusals.js";
+import type { Refusal } from "../../../src/raft/index.ts";
+import { cursorError, refusalError } from "../../../src/replica/refusals.ts";
 
 test("each refusal by the core says whether the same request can succeed later", () => {
   const expected: Record<Refusal, string> = {

@@ -2,28 +2,28 @@
  * Whole replicas (core, both logs, state machine) over an in-memory transport and simulated disks,
  * on the real clock, for tests of the loop itself.
  */
-import type { ProglogError } from "../../../src/common/errors.js";
-import type { Random } from "../../../src/common/random.js";
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { raftDefaults } from "../../../src/raft/index.js";
-import type { Member, Message } from "../../../src/raft/index.js";
-import { openReplica } from "../../../src/replica/open-replica.js";
-import { replicaDefaults } from "../../../src/replica/options.js";
-import type { ReplicaOptions } from "../../../src/replica/options.js";
-import type { Appended } from "../../../src/replica/proposals.js";
-import type { Replica } from "../../../src/replica/replica.js";
+import type { ProglogError } from "../../../src/common/errors.ts";
+import type { Random } from "../../../src/common/random.ts";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { raftDefaults } from "../../../src/raft/index.ts";
+import type { Member, Message } from "../../../src/raft/index.ts";
+import { openReplica } from "../../../src/replica/open-replica.ts";
+import { replicaDefaults } from "../../../src/replica/options.ts";
+import type { ReplicaOptions } from "../../../src/replica/options.ts";
+import type { Appended } from "../../../src/replica/proposals.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
 import type {
   SnapshotPart,
   SnapshotRequest,
-} from "../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiver } from "../../../src/replica/snapshot/snapshot-receiver.js";
-import type { Transport } from "../../../src/replica/transport.js";
-import type { Checkpoint, CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
-import { SimulatedDisk, scheduleOn } from "../../../src/testing/simulated/disk.js";
+} from "../../../src/replica/snapshot/snapshot-parts.ts";
+import { SnapshotReceiver } from "../../../src/replica/snapshot/snapshot-receiver.ts";
+import type { Transport } from "../../../src/replica/transport.ts";
+import type { Checkpoint, CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.ts";
+import { SimulatedDisk, scheduleOn } from "../../../src/testing/simulated/disk.ts";
 
 const mebibyte = 1024 * 1024;
 

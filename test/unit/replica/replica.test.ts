@@ -3,10 +3,10 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { Replica } from "../../../src/replica/replica.js";
-import { tableKinds } from "../../../src/state-machine/table.js";
-import { ReplicaNet, append, texts, until } from "./replica-net.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Replica } from "../../../src/replica/replica.ts";
+import { tableKinds } from "../../../src/state-machine/table.ts";
+import { ReplicaNet, append, texts, until } from "./replica-net.ts";
 
 let net: ReplicaNet;
 

@@ -1,10 +1,10 @@
 /** Each wait for copies ends once and in time, and counts only copies that the leader knows of. */
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import type { RaftStatus } from "../../../src/raft/index.js";
-import { memberDisksOf, ReplicationWaits } from "../../../src/replica/replication-waits.js";
-import type { CopiesHeld, CopyCount } from "../../../src/replica/replication-waits.js";
+import { systemClock } from "../../../src/common/system.ts";
+import type { RaftStatus } from "../../../src/raft/index.ts";
+import { memberDisksOf, ReplicationWaits } from "../../../src/replica/replication-waits.ts";
+import type { CopiesHeld, CopyCount } from "../../../src/replica/replication-waits.ts";
 
 const later = Number.MAX_SAFE_INTEGER;
 

@@ -1,9 +1,9 @@
 /** A cluster on disks that pause, hang, or need long for each sync. */
 import { expect, test } from "vitest";
 
-import type { TestCluster } from "../../../src/testing/index.js";
-import { diskOf, tunedCluster } from "../../support/tuned-cluster.js";
-import { coreOf } from "../service/cleaning/world.js";
+import type { TestCluster } from "../../../src/testing/index.ts";
+import { diskOf, tunedCluster } from "../../support/tuned-cluster.ts";
+import { coreOf } from "../service/cleaning/world.ts";
 
 const shortLog = () => ({
   raftLogKeepBytes: 0,

@@ -1,9 +1,9 @@
 /** How a replica ends: by request, or because its disk or its own state has failed. */
 import { afterEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { ReplicaNet, append, until } from "./replica-net.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { ReplicaNet, append, until } from "./replica-net.ts";
 
 let net: ReplicaNet;
 

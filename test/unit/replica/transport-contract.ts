@@ -1,9 +1,9 @@
 /** What any transport must do, real or simulated: one suite, which runs on both. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import type { Entry, Member, Message, NodeId } from "../../../src/raft/message.js";
-import type { Transport } from "../../../src/replica/transport.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
+import type { Entry, Member, Message, NodeId } from "../../../src/raft/message.ts";
+import type { Transport } from "../../../src/replica/transport.ts";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.ts";
 
 export interface TransportNode {
   readonly member: Member;

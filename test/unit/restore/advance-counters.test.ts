@@ -1,11 +1,11 @@
 /** What a restored or recovered cluster does so that programs of the lost one can keep running. */
 import { describe, expect, it } from "vitest";
 
-import type { Random } from "../../../src/common/random.js";
-import { withAdvancedCounters } from "../../../src/restore/advance-counters.js";
-import { CursorTable } from "../../../src/state-machine/cursors/table.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { Random } from "../../../src/common/random.ts";
+import { withAdvancedCounters } from "../../../src/restore/advance-counters.ts";
+import { CursorTable } from "../../../src/state-machine/cursors/table.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
 
 const always = (value: number): Random => ({ next: () => value, uuid: () => "" });
 const cursor = { log: 0, offset: 3, movedMs: 7 };

@@ -1,19 +1,19 @@
 /** Backups, restores and recoveries have all parts of an atomic append, or none. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { noteDropped } from "../../../src/restore/dropped-entries.js";
-import { LogExtents } from "../../../src/restore/log-extents.js";
-import { recover } from "../../../src/restore/recover.js";
-import { restore } from "../../../src/restore/restore.js";
-import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
-import { encodeAtomic } from "../../../src/state-machine/command.js";
-import { BackupReader } from "../../../src/storage/backup-file.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { TestCluster } from "../../../src/testing/test-cluster.js";
-import { startSource, startWith } from "./bucket/source.js";
+import { present } from "../../../src/common/assert.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { noteDropped } from "../../../src/restore/dropped-entries.ts";
+import { LogExtents } from "../../../src/restore/log-extents.ts";
+import { recover } from "../../../src/restore/recover.ts";
+import { restore } from "../../../src/restore/restore.ts";
+import { ClusterBackups } from "../../../src/service/logs/cluster-backups.ts";
+import { encodeAtomic } from "../../../src/state-machine/command.ts";
+import { BackupReader } from "../../../src/storage/backup-file.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { TestCluster } from "../../../src/testing/test-cluster.ts";
+import { startSource, startWith } from "./bucket/source.ts";
 
 async function start() {
   const source = await startSource();

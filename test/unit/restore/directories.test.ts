@@ -3,34 +3,34 @@ import { Readable } from "node:stream";
 
 import { describe, expect, test } from "vitest";
 
-import type { Entry } from "../../../src/raft/index.js";
+import type { Entry } from "../../../src/raft/index.ts";
 import {
   bootstrapCluster,
   bootstrapState,
   unlimitedRetention,
   whileLocked,
-} from "../../../src/restore/bootstrap.js";
-import { whyNotBefore } from "../../../src/restore/dropped-entries.js";
-import { spareBytes } from "../../../src/restore/offline-logs.js";
-import { recover } from "../../../src/restore/recover.js";
-import { replayed } from "../../../src/restore/replay.js";
-import { RestoreSpace } from "../../../src/restore/restore-space.js";
-import { restore } from "../../../src/restore/restore.js";
-import type { RestoreParts } from "../../../src/restore/restore.js";
-import { entriesAfter, logEnd } from "../../../src/restore/stored-entries.js";
-import { encodeCommand } from "../../../src/state-machine/command.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { logDirectory, segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { replaceFile } from "../../../src/storage/disk/disk.js";
-import { frameKinds } from "../../../src/storage/frame.js";
-import { readIdentity } from "../../../src/storage/identity.js";
-import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import { append, openLog } from "../storage/raft-log/raft-log-fixture.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
-import { firstState, recordAt } from "./bucket/steps/backup-fixture.js";
+} from "../../../src/restore/bootstrap.ts";
+import { whyNotBefore } from "../../../src/restore/dropped-entries.ts";
+import { spareBytes } from "../../../src/restore/offline-logs.ts";
+import { recover } from "../../../src/restore/recover.ts";
+import { replayed } from "../../../src/restore/replay.ts";
+import { RestoreSpace } from "../../../src/restore/restore-space.ts";
+import { restore } from "../../../src/restore/restore.ts";
+import type { RestoreParts } from "../../../src/restore/restore.ts";
+import { entriesAfter, logEnd } from "../../../src/restore/stored-entries.ts";
+import { encodeCommand } from "../../../src/state-machine/command.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { logDirectory, segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { replaceFile } from "../../../src/storage/disk/disk.ts";
+import { frameKinds } from "../../../src/storage/frame.ts";
+import { readIdentity } from "../../../src/storage/identity.ts";
+import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.ts";
+import { append, openLog } from "../storage/raft-log/raft-log-fixture.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
+import { firstState, recordAt } from "./bucket/steps/backup-fixture.ts";
 
 type QuickDisk = ReturnType<typeof quickDisk>;
 

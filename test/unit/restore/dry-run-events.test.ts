@@ -1,12 +1,12 @@
 /** A dry run of a recovery counts the events that entries will append. */
 import { expect, test } from "vitest";
 
-import { queueDefaults } from "../../../src/common/api/queues/settings.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { LogExtents } from "../../../src/restore/log-extents.js";
-import { encodeAppends, encodeCommand } from "../../../src/state-machine/command.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { frameKinds } from "../../../src/storage/frame.js";
+import { queueDefaults } from "../../../src/common/api/queues/settings.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { LogExtents } from "../../../src/restore/log-extents.ts";
+import { encodeAppends, encodeCommand } from "../../../src/state-machine/command.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { frameKinds } from "../../../src/storage/frame.ts";
 
 const queue = { log: 0, name: "q", settings: { ...queueDefaults, events: "events" } };
 const row = { ...queue, queue: 1, floor: 0, done: 0, skipped: 0 };

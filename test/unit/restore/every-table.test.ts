@@ -4,21 +4,21 @@
  */
 import { expect, test } from "vitest";
 
-import { recover } from "../../../src/restore/recover.js";
-import { restore } from "../../../src/restore/restore.js";
-import { present } from "../../../src/common/assert.js";
-import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
-import { BackupReader } from "../../../src/storage/backup-file.js";
+import { recover } from "../../../src/restore/recover.ts";
+import { restore } from "../../../src/restore/restore.ts";
+import { present } from "../../../src/common/assert.ts";
+import { ClusterBackups } from "../../../src/service/logs/cluster-backups.ts";
+import { BackupReader } from "../../../src/storage/backup-file.ts";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../src/storage/checkpoint/checkpoint-text.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Rows } from "../../../src/storage/checkpoint/rows.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { BucketCluster } from "../../support/bucket-cluster.js";
-import { startSource, startWith } from "./bucket/source.js";
-import type { Source } from "./bucket/source.js";
+} from "../../../src/storage/checkpoint/checkpoint-text.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Rows } from "../../../src/storage/checkpoint/rows.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import type { BucketCluster } from "../../support/bucket-cluster.ts";
+import { startSource, startWith } from "./bucket/source.ts";
+import type { Source } from "./bucket/source.ts";
 
 const dayMs = 86_400_000;
 

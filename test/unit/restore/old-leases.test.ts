@@ -1,9 +1,9 @@
 /** A restored cluster may have another job at the offset that a lease of the lost cluster names. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import type { BucketCluster } from "../../support/bucket-cluster.js";
-import { startSource } from "./bucket/source.js";
+import { present } from "../../../src/common/assert.ts";
+import type { BucketCluster } from "../../support/bucket-cluster.ts";
+import { startSource } from "./bucket/source.ts";
 
 const place = { log: "orders", name: "packers", worker: "w1" };
 

@@ -5,42 +5,42 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { NodeDirectory } from "../../../src/agent/node-directory.js";
-import { recover } from "../../../src/restore/recover.js";
-import type { Recovered, RecoverParts } from "../../../src/restore/recover.js";
-import { Replay } from "../../../src/restore/replay.js";
-import { nodeOptions } from "../../../src/agent/options/options.js";
-import { droppedLines, verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
-import { present } from "../../../src/common/assert.js";
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
+import { NodeDirectory } from "../../../src/agent/node-directory.ts";
+import { recover } from "../../../src/restore/recover.ts";
+import type { Recovered, RecoverParts } from "../../../src/restore/recover.ts";
+import { Replay } from "../../../src/restore/replay.ts";
+import { nodeOptions } from "../../../src/agent/options/options.ts";
+import { droppedLines, verdictLines } from "../../../src/cli/proglog-node/recover-lines.ts";
+import { present } from "../../../src/common/assert.ts";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
 import {
   compare,
   isFurther,
   nodeReportOf,
   parseNodeReports,
-} from "../../../src/restore/surviving-nodes.js";
-import type { NodeReport } from "../../../src/restore/surviving-nodes.js";
-import { saveDifference } from "../../../src/service/consistency-check/difference-files.js";
-import { encodeCommand } from "../../../src/state-machine/command.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
-import { readIdentity, writeIdentity } from "../../../src/storage/identity.js";
-import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.js";
-import { RaftLogStore, raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
+} from "../../../src/restore/surviving-nodes.ts";
+import type { NodeReport } from "../../../src/restore/surviving-nodes.ts";
+import { saveDifference } from "../../../src/service/consistency-check/difference-files.ts";
+import { encodeCommand } from "../../../src/state-machine/command.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.ts";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.ts";
+import { readIdentity, writeIdentity } from "../../../src/storage/identity.ts";
+import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.ts";
+import { RaftLogStore, raftLogDefaults } from "../../../src/storage/raft-log/raft-log.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 import {
   SimulatedCheckpoints,
   checkpointFile,
-} from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { Simulation } from "../../../src/testing/simulation.js";
-import { badFrame, plant, recordFrame } from "../../support/bad-entry.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
+} from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import { Simulation } from "../../../src/testing/simulation.ts";
+import { badFrame, plant, recordFrame } from "../../support/bad-entry.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
 
 const mebibyte = 1024 * 1024;
 

@@ -7,34 +7,34 @@ import { Readable } from "node:stream";
 
 import { describe, expect, test } from "vitest";
 
-import { restore } from "../../../src/restore/restore.js";
-import type { RestoreParts, Restored } from "../../../src/restore/restore.js";
-import { nodeOptions } from "../../../src/agent/options/options.js";
-import { UsageError } from "../../../src/common/usage-error.js";
-import type { In, Name } from "../../../src/common/api/operations.js";
-import { sleep } from "../../../src/common/clock.js";
-import { erasureTombstone, holeOf } from "../../../src/common/holes.js";
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
-import { everyLog } from "../../../src/security/log-scope.js";
-import { ClusterBackups } from "../../../src/service/logs/cluster-backups.js";
-import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
-import type { SavedLog } from "../../../src/storage/backup-file.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../src/storage/disk/disk.js";
-import { readIdentity } from "../../../src/storage/identity.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { restore } from "../../../src/restore/restore.ts";
+import type { RestoreParts, Restored } from "../../../src/restore/restore.ts";
+import { nodeOptions } from "../../../src/agent/options/options.ts";
+import { UsageError } from "../../../src/common/usage-error.ts";
+import type { In, Name } from "../../../src/common/api/operations.ts";
+import { sleep } from "../../../src/common/clock.ts";
+import { erasureTombstone, holeOf } from "../../../src/common/holes.ts";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import type { LogRecord, RecordBatch } from "../../../src/common/record.ts";
+import { everyLog } from "../../../src/security/log-scope.ts";
+import { ClusterBackups } from "../../../src/service/logs/cluster-backups.ts";
+import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.ts";
+import type { SavedLog } from "../../../src/storage/backup-file.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { DiskError, readWholeFile, writeAll } from "../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../src/storage/disk/disk.ts";
+import { readIdentity } from "../../../src/storage/identity.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 import {
   SimulatedCheckpoints,
   checkpointFile,
-} from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import type { NodeLife } from "../../../src/testing/simulated/node.js";
-import { Simulation } from "../../../src/testing/simulation.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
+} from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { NodeLife } from "../../../src/testing/simulated/node.ts";
+import { Simulation } from "../../../src/testing/simulation.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
 
 const mebibyte = 1024 * 1024;
 

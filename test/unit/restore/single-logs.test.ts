@@ -3,20 +3,20 @@ import { Readable } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import { formatFor } from "../../../src/common/formats.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { replacing } from "../../../src/restore/advance-counters.js";
-import { unlimitedRetention } from "../../../src/restore/bootstrap.js";
-import { syncBytes } from "../../../src/restore/offline-logs.js";
-import { restore } from "../../../src/restore/restore.js";
-import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
-import { clusterId } from "./bucket/steps/backup-fixture.js";
+import { present } from "../../../src/common/assert.ts";
+import { formatFor } from "../../../src/common/formats.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { replacing } from "../../../src/restore/advance-counters.ts";
+import { unlimitedRetention } from "../../../src/restore/bootstrap.ts";
+import { syncBytes } from "../../../src/restore/offline-logs.ts";
+import { restore } from "../../../src/restore/restore.ts";
+import { BackupReader, BackupWriter } from "../../../src/storage/backup-file.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
+import { clusterId } from "./bucket/steps/backup-fixture.ts";
 
 /** The parts to restore a log whose records have these sizes. */
 async function partsOf(disk: SimulatedDisk, name: string, sizes = [1]) {

@@ -1,18 +1,18 @@
 /** What a node report says about the data directory of one surviving node. */
 import { expect, test } from "vitest";
 
-import { verdictLines } from "../../../src/cli/proglog-node/recover-lines.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { compare, nodeReportOf } from "../../../src/restore/surviving-nodes.js";
-import { encodeAppends, encodeCommand, encodeParts } from "../../../src/state-machine/command.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { writeAll } from "../../../src/storage/disk/disk.js";
-import { frameKinds, stampSlot } from "../../../src/storage/frame.js";
-import { noFormation } from "../../../src/storage/identity.js";
-import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.js";
-import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-fixture.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
+import { verdictLines } from "../../../src/cli/proglog-node/recover-lines.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { compare, nodeReportOf } from "../../../src/restore/surviving-nodes.ts";
+import { encodeAppends, encodeCommand, encodeParts } from "../../../src/state-machine/command.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { writeAll } from "../../../src/storage/disk/disk.ts";
+import { frameKinds, stampSlot } from "../../../src/storage/frame.ts";
+import { noFormation } from "../../../src/storage/identity.ts";
+import { findRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.ts";
+import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-fixture.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
 
 const identity = {
   nodeId: "a",

@@ -4,29 +4,29 @@ import { EventEmitter, once } from "node:events";
 import { Metadata } from "@grpc/grpc-js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openProduceBatch } from "../../../src/client/grpc/channel.js";
-import { BusySignal } from "../../../src/common/busy-signal.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { markedIfBusy } from "../../../src/rpc/log/produce-batch.js";
-import { callsHandler } from "../../../src/rpc/operations.js";
-import { resolveRpcOptions } from "../../../src/rpc/options.js";
-import { CallGate } from "../../../src/rpc/server/call-gate.js";
-import type { RpcServerSettings } from "../../../src/rpc/server/server.js";
-import { ReaderMemory } from "../../../src/service/readers/reader-memory.js";
-import { bindings } from "../../../src/wire/bindings.js";
-import { CallStream } from "../../../src/wire/call-stream.js";
+import { openProduceBatch } from "../../../src/client/grpc/channel.ts";
+import { BusySignal } from "../../../src/common/busy-signal.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { markedIfBusy } from "../../../src/rpc/log/produce-batch.ts";
+import { callsHandler } from "../../../src/rpc/operations.ts";
+import { resolveRpcOptions } from "../../../src/rpc/options.ts";
+import { CallGate } from "../../../src/rpc/server/call-gate.ts";
+import type { RpcServerSettings } from "../../../src/rpc/server/server.ts";
+import { ReaderMemory } from "../../../src/service/readers/reader-memory.ts";
+import { bindings } from "../../../src/wire/bindings.ts";
+import { CallStream } from "../../../src/wire/call-stream.ts";
 import {
   callsPath,
   cancellationOf,
   decodeAnswers,
   encodeCall,
-} from "../../../src/wire/calls-codec.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { ManualClock, turns } from "../client/manual-clock.js";
-import { nodeLimits, startLoopback, until } from "./loopback.js";
+} from "../../../src/wire/calls-codec.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { NodeConnection } from "../../../src/wire/node-connection.ts";
+import { ManualClock, turns } from "../client/manual-clock.ts";
+import { nodeLimits, startLoopback, until } from "./loopback.ts";
 
 const call = (async (_: string, { key }: { key: string }) => {
   if (key === "bad") throw new ProglogError("invalid-request", "No.");

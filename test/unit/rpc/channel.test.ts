@@ -6,20 +6,20 @@ import { setMaxListeners } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { ConsumerTimeout } from "../../../src/client/core/wait-timeout.js";
-import { Channels } from "../../../src/client/grpc/channel.js";
-import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.js";
-import { LogReads } from "../../../src/client/grpc/consume/log-reads.js";
-import { RangeReader } from "../../../src/client/core/consumers/range-reader.js";
-import type { CallLimits } from "../../../src/client/grpc/node-calls.js";
-import { resolveClientOptions } from "../../../src/client/grpc/options.js";
-import { GrpcTransport } from "../../../src/client/grpc/transport.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
-import type { RecordBatch } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { recordsOf, startLoopback, until } from "./loopback.js";
+import { ConsumerTimeout } from "../../../src/client/core/wait-timeout.ts";
+import { Channels } from "../../../src/client/grpc/channel.ts";
+import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.ts";
+import { LogReads } from "../../../src/client/grpc/consume/log-reads.ts";
+import { RangeReader } from "../../../src/client/core/consumers/range-reader.ts";
+import type { CallLimits } from "../../../src/client/grpc/node-calls.ts";
+import { resolveClientOptions } from "../../../src/client/grpc/options.ts";
+import { GrpcTransport } from "../../../src/client/grpc/transport.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { decodeRecord, encodeRecords } from "../../../src/common/record.ts";
+import type { RecordBatch } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { recordsOf, startLoopback, until } from "./loopback.ts";
 
 function open(): Channels {
   const channels = new Channels({ clock: systemClock, credentials: () => credentialsWith({}) });

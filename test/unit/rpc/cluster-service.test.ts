@@ -1,14 +1,14 @@
 import { expect, onTestFinished, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import type { ExplainResponse, GetStatusResponse } from "../../../src/gen/cluster/v1/cluster.js";
-import type { NodeInfo } from "../../../src/replica/transport.js";
-import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
-import type { PeerCallOptions } from "../../../src/rpc/peer/peer-calls.js";
-import { fromServiceError } from "../../../src/wire/call-errors.js";
-import { ask, failureOf, marked, startLoopback, until, testClusterId } from "./loopback.js";
-import type { Loopback } from "./loopback.js";
-import { startProxy } from "./peer/peer-net.js";
+import { systemClock } from "../../../src/common/system.ts";
+import type { ExplainResponse, GetStatusResponse } from "../../../src/gen/cluster/v1/cluster.ts";
+import type { NodeInfo } from "../../../src/replica/transport.ts";
+import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.ts";
+import type { PeerCallOptions } from "../../../src/rpc/peer/peer-calls.ts";
+import { fromServiceError } from "../../../src/wire/call-errors.ts";
+import { ask, failureOf, marked, startLoopback, until, testClusterId } from "./loopback.ts";
+import type { Loopback } from "./loopback.ts";
+import { startProxy } from "./peer/peer-net.ts";
 
 const addresses = { rpcAddr: "127.0.0.1:8401", httpAddr: "127.0.0.1:5001" };
 const other = { id: "two", name: "two", ...addresses, format: 11 };

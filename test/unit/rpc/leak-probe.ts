@@ -3,13 +3,13 @@
  * closes everything, and prints which sockets and timers are left. It only exits if nothing keeps
  * it running.
  */
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemBudget, systemClock } from "../../../src/common/system.js";
-import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
-import { RpcServer } from "../../../src/rpc/server/server.js";
-import { MemoryLog } from "../../support/memory-log.js";
-import { servicesOf } from "../service/calls.js";
-import { ClusterWorld } from "../service/cluster-world.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemBudget, systemClock } from "../../../src/common/system.ts";
+import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.ts";
+import { RpcServer } from "../../../src/rpc/server/server.ts";
+import { MemoryLog } from "../../support/memory-log.ts";
+import { servicesOf } from "../service/calls.ts";
+import { ClusterWorld } from "../service/cluster-world.ts";
 
 const log = new MemoryLog();
 const services = servicesOf(new ClusterWorld({ clock: systemClock }), {

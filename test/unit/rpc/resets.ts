@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { ClientHttp2Session } from "node:http2";
 import { connect, constants } from "node:http2";
 
-import { LogService } from "../../../src/gen/log/v1/log.js";
+import { LogService } from "../../../src/gen/log/v1/log.ts";
 
 export async function ping(session: ClientHttp2Session): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -2,15 +2,15 @@
 import { credentials } from "@grpc/grpc-js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { Channels } from "../../../src/client/grpc/channel.js";
-import type { ProglogError } from "../../../src/common/errors.js";
-import { systemClock } from "../../../src/common/system.js";
-import { ProduceRequest, Record } from "../../../src/gen/log/v1/log.js";
-import { ReaderMemory } from "../../../src/service/readers/reader-memory.js";
-import { CallStream } from "../../../src/wire/call-stream.js";
-import { noBytes } from "../../../src/wire/calls-codec.js";
-import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { ask, startLoopback } from "./loopback.js";
+import { Channels } from "../../../src/client/grpc/channel.ts";
+import type { ProglogError } from "../../../src/common/errors.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { ProduceRequest, Record } from "../../../src/gen/log/v1/log.ts";
+import { ReaderMemory } from "../../../src/service/readers/reader-memory.ts";
+import { CallStream } from "../../../src/wire/call-stream.ts";
+import { noBytes } from "../../../src/wire/calls-codec.ts";
+import { NodeConnection } from "../../../src/wire/node-connection.ts";
+import { ask, startLoopback } from "./loopback.ts";
 
 const large = Buffer.alloc(1_000_000, "abc");
 

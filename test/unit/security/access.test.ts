@@ -3,15 +3,15 @@ import { X509Certificate } from "node:crypto";
 
 import { beforeAll, describe, expect, test } from "vitest";
 
-import type { Caller } from "../../../src/common/caller.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { Access, bearerOf, rights } from "../../../src/security/access.js";
-import type { Right } from "../../../src/security/access.js";
-import { LogScope } from "../../../src/security/log-scope.js";
-import { refusedWith } from "../../support/refused.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
+import type { Caller } from "../../../src/common/caller.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Access, bearerOf, rights } from "../../../src/security/access.ts";
+import type { Right } from "../../../src/security/access.ts";
+import { LogScope } from "../../../src/security/log-scope.ts";
+import { refusedWith } from "../../support/refused.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
 
 function refusal(run: () => unknown): ProglogError {
   try {

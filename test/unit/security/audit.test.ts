@@ -1,7 +1,7 @@
 /** Which calls belong in the audit trail. */
 import { expect, test } from "vitest";
 
-import { isAudited } from "../../../src/security/audit.js";
+import { isAudited } from "../../../src/security/audit.ts";
 
 test.each([
   [{}, true],

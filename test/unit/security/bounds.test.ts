@@ -1,14 +1,14 @@
 /** The limits of an access file and of waiting tokens, and checks that end too late to count. */
 import { expect, test, vi } from "vitest";
 
-import { plainCaller as caller } from "../../../src/common/caller.js";
-import { readContent } from "../../../src/security/access-content.js";
-import { Access } from "../../../src/security/access.js";
-import { AuthContext } from "../../../src/security/auth-context.js";
-import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { refusedWith } from "../../support/refused.js";
-import { shop } from "../../support/security/provider.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { plainCaller as caller } from "../../../src/common/caller.ts";
+import { readContent } from "../../../src/security/access-content.ts";
+import { Access } from "../../../src/security/access.ts";
+import { AuthContext } from "../../../src/security/auth-context.ts";
+import { SignedTokens } from "../../../src/security/signed-tokens.ts";
+import { refusedWith } from "../../support/refused.ts";
+import { shop } from "../../support/security/provider.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 const entryOf = (name: string) => ({ name, right: "read", token: `a-token-for-tests-${name}` });
 

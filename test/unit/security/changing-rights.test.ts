@@ -1,24 +1,24 @@
 /** How permissions add up and shrink, and which auth contexts end when they change. */
 import { expect, test, vi } from "vitest";
 
-import { plainCaller as caller } from "../../../src/common/caller.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { Access } from "../../../src/security/access.js";
-import { Audit } from "../../../src/security/audit.js";
-import { AuthContext } from "../../../src/security/auth-context.js";
+import { plainCaller as caller } from "../../../src/common/caller.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Access } from "../../../src/security/access.ts";
+import { Audit } from "../../../src/security/audit.ts";
+import { AuthContext } from "../../../src/security/auth-context.ts";
 import {
   commonKeys,
   hasRange,
   keepsKeys,
   rangeOf,
   rangesFor,
-} from "../../../src/security/keys/scope.js";
-import type { KeyScope } from "../../../src/security/keys/scope.js";
-import { commonLogs, LogScope } from "../../../src/security/log-scope.js";
-import { Permissions } from "../../../src/security/permissions.js";
-import type { SignedToken } from "../../../src/security/permissions.js";
-import { shop } from "../../support/security/provider.js";
-import { ManualClock, turns } from "../client/manual-clock.js";
+} from "../../../src/security/keys/scope.ts";
+import type { KeyScope } from "../../../src/security/keys/scope.ts";
+import { commonLogs, LogScope } from "../../../src/security/log-scope.ts";
+import { Permissions } from "../../../src/security/permissions.ts";
+import type { SignedToken } from "../../../src/security/permissions.ts";
+import { shop } from "../../support/security/provider.ts";
+import { ManualClock, turns } from "../client/manual-clock.ts";
 
 const token = "a-token-of-sixteen-letters";
 const node = { name: "node", right: "node", token: "the-token-of-the-nodes" };

@@ -1,8 +1,8 @@
 /** The guide's entries, with tokens in the shapes that the providers document. */
 import { expect, test } from "vitest";
 
-import { passBy, sectionOf } from "../../support/security/guide.js";
-import { newKey } from "../../support/security/provider.js";
+import { passBy, sectionOf } from "../../support/security/guide.ts";
+import { newKey } from "../../support/security/provider.ts";
 
 const key = await newKey("key");
 const keySet = JSON.stringify({ keys: [key.jwk] });

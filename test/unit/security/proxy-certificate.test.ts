@@ -3,13 +3,13 @@ import { X509Certificate } from "node:crypto";
 
 import { expect, test } from "vitest";
 
-import { silentLogger } from "../../../src/observability/logger.js";
-import { Access } from "../../../src/security/access.js";
-import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import { shop, shopToken } from "../../support/security/provider.js";
-import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { Access } from "../../../src/security/access.ts";
+import { SignedTokens } from "../../../src/security/signed-tokens.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import { shop, shopToken } from "../../support/security/provider.ts";
+import { accessContent } from "../../support/security/tokens.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 test("a narrowed token gains nothing from the certificate", async () => {
   const { cert } = await (await TestAuthority.make()).client("proxy.example");

@@ -4,17 +4,17 @@ import { SignJWT, UnsecuredJWT } from "jose";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { parse } from "yaml";
 
-import { plainCaller as caller } from "../../../src/common/caller.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { Session } from "../../../src/kafka/session.js";
-import { Access, rights } from "../../../src/security/access.js";
-import { Audit } from "../../../src/security/audit.js";
-import { AuthContext } from "../../../src/security/auth-context.js";
-import { matchesLog } from "../../../src/security/log-scope.js";
-import { SignedTokens } from "../../../src/security/signed-tokens.js";
-import { newKey, shop, shopToken } from "../../support/security/provider.js";
-import { accessContent } from "../../support/security/tokens.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { plainCaller as caller } from "../../../src/common/caller.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { Session } from "../../../src/kafka/session.ts";
+import { Access, rights } from "../../../src/security/access.ts";
+import { Audit } from "../../../src/security/audit.ts";
+import { AuthContext } from "../../../src/security/auth-context.ts";
+import { matchesLog } from "../../../src/security/log-scope.ts";
+import { SignedTokens } from "../../../src/security/signed-tokens.ts";
+import { newKey, shop, shopToken } from "../../support/security/provider.ts";
+import { accessContent } from "../../support/security/tokens.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 const company = {
   name: "company",

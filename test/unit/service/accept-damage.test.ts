@@ -3,16 +3,16 @@ import { PassThrough } from "node:stream";
 
 import { describe, expect, test, vi } from "vitest";
 
-import { runProglog } from "../../../src/cli/proglog/command-line.js";
-import type { LogSettings } from "../../../src/common/api/log-description.js";
-import { present } from "../../../src/common/assert.js";
-import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import type { BucketClusterOptions } from "../../support/bucket-cluster.js";
-import { drained } from "../../support/drained.js";
-import { startSource } from "../restore/bucket/source.js";
-import { surroundingsOf } from "../cli/proglog/run-with.js";
-import { startWithBucket } from "./bucket/world.js";
-import { coreOf } from "./cleaning/world.js";
+import { runProglog } from "../../../src/cli/proglog/command-line.ts";
+import type { LogSettings } from "../../../src/common/api/log-description.ts";
+import { present } from "../../../src/common/assert.ts";
+import { segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import type { BucketClusterOptions } from "../../support/bucket-cluster.ts";
+import { drained } from "../../support/drained.ts";
+import { startSource } from "../restore/bucket/source.ts";
+import { surroundingsOf } from "../cli/proglog/run-with.ts";
+import { startWithBucket } from "./bucket/world.ts";
+import { coreOf } from "./cleaning/world.ts";
 
 const noBucket = { bucket: undefined };
 const alone = { nodes: 1, options: { ...noBucket, repair: "tolerate" } } as const;

@@ -1,13 +1,13 @@
 /** Calls for tests: the real one of a node over fake services, and a fake one for its peers. */
-import type { In, Name, Out } from "../../../src/common/api/operations.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { everyLog } from "../../../src/security/log-scope.js";
-import { nodeCall } from "../../../src/service/handlers.js";
-import type { NodeServices } from "../../../src/service/handlers.js";
-import { leaderHint } from "../../../src/service/leader.js";
-import type { PeerCalls, PeerRequestOptions } from "../../../src/service/peer-calls.js";
-import { Tickets } from "../../../src/service/tickets.js";
+import type { In, Name, Out } from "../../../src/common/api/operations.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { everyLog } from "../../../src/security/log-scope.ts";
+import { nodeCall } from "../../../src/service/handlers.ts";
+import type { NodeServices } from "../../../src/service/handlers.ts";
+import { leaderHint } from "../../../src/service/leader.ts";
+import type { PeerCalls, PeerRequestOptions } from "../../../src/service/peer-calls.ts";
+import { Tickets } from "../../../src/service/tickets.ts";
 
 /** The context of a caller who may use all logs. */
 export const anybody = { scope: everyLog };

@@ -4,26 +4,26 @@
  *
  * cluster-contract.test.ts checks that the group behaves as real replicas do.
  */
-import type { Clock } from "../../../src/common/clock.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { ConfigurationChange, Member, Refusal } from "../../../src/raft/index.js";
-import { refusalError } from "../../../src/replica/refusals.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import type { NodeInfo, Transport } from "../../../src/replica/transport.js";
+import type { Clock } from "../../../src/common/clock.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { ConfigurationChange, Member, Refusal } from "../../../src/raft/index.ts";
+import { refusalError } from "../../../src/replica/refusals.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import type { NodeInfo, Transport } from "../../../src/replica/transport.ts";
 import type {
   ClusterStatus,
   FormAnswer,
   JoinRequest,
   NodeIdentity,
-} from "../../../src/service/api.js";
-import { CatchUp } from "../../../src/service/cluster/catch-up.js";
-import { Cluster } from "../../../src/service/cluster/cluster.js";
-import type { ClusterParts } from "../../../src/service/cluster/cluster.js";
-import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { VoteRefusals } from "../../../src/service/cluster/vote-refusals.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { manualClock, settled } from "../storage/simulated.js";
-import { answering } from "./calls.js";
+} from "../../../src/service/api.ts";
+import { CatchUp } from "../../../src/service/cluster/catch-up.ts";
+import { Cluster } from "../../../src/service/cluster/cluster.ts";
+import type { ClusterParts } from "../../../src/service/cluster/cluster.ts";
+import { MembershipHistory } from "../../../src/service/cluster/membership-history.ts";
+import { VoteRefusals } from "../../../src/service/cluster/vote-refusals.ts";
+import type { PeerCalls } from "../../../src/service/peer-calls.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
+import { answering } from "./calls.ts";
 
 export function memberOf(id: string, fields: Partial<Member> = {}): Member {
   return { id, name: id, rpcAddr: `${id}:1`, httpAddr: `${id}:2`, ...fields };

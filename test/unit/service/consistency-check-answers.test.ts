@@ -1,14 +1,14 @@
 /** Which answers of the other members make a node stop serving, and how it remembers that. */
 import { expect, test, vi } from "vitest";
 
-import type { StateRequest } from "../../../src/common/api/comparison.js";
-import { silentLogger } from "../../../src/observability/logger.js";
-import { ConsistencyCheck } from "../../../src/service/consistency-check/consistency-check.js";
-import type { ConsistencyCheckParts } from "../../../src/service/consistency-check/consistency-check.js";
-import { loadDifference } from "../../../src/service/consistency-check/difference-files.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { replaceFile } from "../../../src/storage/disk/disk.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
+import type { StateRequest } from "../../../src/common/api/comparison.ts";
+import { silentLogger } from "../../../src/observability/logger.ts";
+import { ConsistencyCheck } from "../../../src/service/consistency-check/consistency-check.ts";
+import type { ConsistencyCheckParts } from "../../../src/service/consistency-check/consistency-check.ts";
+import { loadDifference } from "../../../src/service/consistency-check/difference-files.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { replaceFile } from "../../../src/storage/disk/disk.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
 
 const identity = { nodeId: "a", clusterId: "c" };
 const other = { tables: { logs: 1, cursors: 2 } };

@@ -3,17 +3,17 @@
  */
 import { expect, onTestFinished, test } from "vitest";
 
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { present } from "../../../src/common/assert.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { decodeBatch } from "../../../src/common/record.js";
-import type { CursorTable } from "../../../src/state-machine/cursors/table.js";
-import type { LogTable } from "../../../src/state-machine/log-table.js";
-import { readWholeFile, replaceFile } from "../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../src/storage/disk/disk.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestNode } from "../../../src/testing/index.js";
-import { insidesOf } from "../../../src/testing/insides.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { present } from "../../../src/common/assert.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { decodeBatch } from "../../../src/common/record.ts";
+import type { CursorTable } from "../../../src/state-machine/cursors/table.ts";
+import type { LogTable } from "../../../src/state-machine/log-table.ts";
+import { readWholeFile, replaceFile } from "../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../src/storage/disk/disk.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestNode } from "../../../src/testing/index.ts";
+import { insidesOf } from "../../../src/testing/insides.ts";
 
 const compareMs = 3000;
 const coreOf = (node: TestNode | undefined): NodeCore => present(node?.life, "it runs").core;

@@ -1,11 +1,11 @@
 /** Checks which differences count, and which members may outvote the others. */
 import { expect, test } from "vitest";
 
-import { finish } from "../../../src/common/work-budget.js";
-import type { MemberAnswer } from "../../../src/service/consistency-check/collect-checksums.js";
-import { differing, isMajority } from "../../../src/service/consistency-check/difference.js";
-import { digestOf } from "../../../src/state-machine/state-digest.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import { finish } from "../../../src/common/work-budget.ts";
+import type { MemberAnswer } from "../../../src/service/consistency-check/collect-checksums.ts";
+import { differing, isMajority } from "../../../src/service/consistency-check/difference.ts";
+import { digestOf } from "../../../src/state-machine/state-digest.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
 
 const membersOf = (ids: string) =>
   [...ids].map((id) => ({ id, name: id, rpcAddr: "", httpAddr: "" }));

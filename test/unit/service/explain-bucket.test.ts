@@ -3,17 +3,17 @@ import { PassThrough } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.js";
-import { runProglog } from "../../../src/cli/proglog/command-line.js";
-import { Metrics } from "../../../src/observability/metrics.js";
-import { explainBucket } from "../../../src/service/bucket/findings.js";
-import type { TestCluster, TestNode } from "../../../src/testing/index.js";
-import { read } from "../../repo/tidy/tree.js";
-import { startBucketCluster } from "../../support/bucket-cluster.js";
-import type { BucketCluster, BucketClusterOptions } from "../../support/bucket-cluster.js";
-import { drained } from "../../support/drained.js";
-import { surroundingsOf } from "../cli/proglog/run-with.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.ts";
+import { runProglog } from "../../../src/cli/proglog/command-line.ts";
+import { Metrics } from "../../../src/observability/metrics.ts";
+import { explainBucket } from "../../../src/service/bucket/findings.ts";
+import type { TestCluster, TestNode } from "../../../src/testing/index.ts";
+import { read } from "../../repo/tidy/tree.ts";
+import { startBucketCluster } from "../../support/bucket-cluster.ts";
+import type { BucketCluster, BucketClusterOptions } from "../../support/bucket-cluster.ts";
+import { drained } from "../../support/drained.ts";
+import { surroundingsOf } from "../cli/proglog/run-with.ts";
 
 const address = "s3://simulated/proglog";
 

@@ -1,13 +1,13 @@
 /** Each limit of a cluster has a gauge, and a finding that names its users before it's reached. */
 import { expect, test } from "vitest";
 
-import type { NodeOptions } from "../../../src/agent/options/options.js";
-import { readingOf } from "../../../src/agent/node-metrics.js";
-import { explainLimits, nearShare, ranking } from "../../../src/service/explain/limit-findings.js";
-import { limitsOf, limitTable } from "../../../src/service/explain/limit-table.js";
-import { alertRules } from "../../deploy/monitoring/alerts.js";
-import { codeIn, rowsUnder } from "../../repo/docs/tables.js";
-import { tunedCluster } from "../../support/tuned-cluster.js";
+import type { NodeOptions } from "../../../src/agent/options/options.ts";
+import { readingOf } from "../../../src/agent/node-metrics.ts";
+import { explainLimits, nearShare, ranking } from "../../../src/service/explain/limit-findings.ts";
+import { limitsOf, limitTable } from "../../../src/service/explain/limit-table.ts";
+import { alertRules } from "../../deploy/monitoring/alerts.ts";
+import { codeIn, rowsUnder } from "../../repo/docs/tables.ts";
+import { tunedCluster } from "../../support/tuned-cluster.ts";
 
 async function start(nodes: number, options: Partial<NodeOptions> = {}) {
   const cluster = await tunedCluster(nodes, () => options);

@@ -1,11 +1,11 @@
 /** What any node explains about a busy leader, and about forgotten idempotency keys. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { readingOf } from "../../../src/agent/node-metrics.js";
-import { explainLoad } from "../../../src/service/explain/load-findings.js";
-import { keyCountMax, producerLimits, Producers } from "../../../src/state-machine/producers.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestNode } from "../../../src/testing/index.js";
+import { readingOf } from "../../../src/agent/node-metrics.ts";
+import { explainLoad } from "../../../src/service/explain/load-findings.ts";
+import { keyCountMax, producerLimits, Producers } from "../../../src/state-machine/producers.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestNode } from "../../../src/testing/index.ts";
 
 async function start(): Promise<TestCluster> {
   const cluster = await TestCluster.start({ seed: 1 });

@@ -1,10 +1,10 @@
 /** What any node explains about queues and cursors, and how unread records are counted. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.js";
-import { GiveUp } from "../../../src/index.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { anybody } from "./calls.js";
+import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.ts";
+import { GiveUp } from "../../../src/index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { anybody } from "./calls.ts";
 
 const hourMs = 3_600_000;
 const quiet = { onError: () => undefined };

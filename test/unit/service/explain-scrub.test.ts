@@ -1,10 +1,10 @@
 /** The metrics and the finding about the passes of each node's scrub. */
 import { expect, test, vi } from "vitest";
 
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { readingOf } from "../../../src/agent/node-metrics.js";
-import { Metrics } from "../../../src/observability/metrics.js";
-import { tunedCluster } from "../../support/tuned-cluster.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { readingOf } from "../../../src/agent/node-metrics.ts";
+import { Metrics } from "../../../src/observability/metrics.ts";
+import { tunedCluster } from "../../support/tuned-cluster.ts";
 
 const dayMs = 86_400_000;
 

@@ -1,22 +1,22 @@
 /** What a node says about its cluster: each finding when it applies, and none when it doesn't. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { errorTable } from "../../../src/common/errors.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { GatewayCluster } from "../../../src/gateway/cluster.js";
-import { GatewayMembers } from "../../../src/gateway/members.js";
-import type { RaftStatus, VoteRequest, VoteResponse } from "../../../src/raft/index.js";
-import type { Transport } from "../../../src/replica/transport.js";
-import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { VoteRefusals } from "../../../src/service/cluster/vote-refusals.js";
-import { explainAddresses } from "../../../src/service/explain/addresses.js";
-import { combineExplanations } from "../../../src/service/explain/gather.js";
-import { findingTable } from "../../../src/service/explain/types.js";
-import type { Explanation, Finding } from "../../../src/service/explain/types.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestClusterOptions, TestNode } from "../../../src/testing/index.js";
-import { GatewayWorld } from "../gateway/gateway-world.js";
-import { manualClock } from "../storage/simulated.js";
+import { errorTable } from "../../../src/common/errors.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import { GatewayCluster } from "../../../src/gateway/cluster.ts";
+import { GatewayMembers } from "../../../src/gateway/members.ts";
+import type { RaftStatus, VoteRequest, VoteResponse } from "../../../src/raft/index.ts";
+import type { Transport } from "../../../src/replica/transport.ts";
+import { MembershipHistory } from "../../../src/service/cluster/membership-history.ts";
+import { VoteRefusals } from "../../../src/service/cluster/vote-refusals.ts";
+import { explainAddresses } from "../../../src/service/explain/addresses.ts";
+import { combineExplanations } from "../../../src/service/explain/gather.ts";
+import { findingTable } from "../../../src/service/explain/types.ts";
+import type { Explanation, Finding } from "../../../src/service/explain/types.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestClusterOptions, TestNode } from "../../../src/testing/index.ts";
+import { GatewayWorld } from "../gateway/gateway-world.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 let open: TestCluster | undefined;
 

@@ -1,13 +1,13 @@
 /** What a node does with each operation of the table before a service gets it. */
 import { describe, expect, test, vi } from "vitest";
 
-import { operationNames, operations } from "../../../src/common/api/operations.js";
-import type { In, Name } from "../../../src/common/api/operations.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { LogScope } from "../../../src/security/log-scope.js";
-import { hidingOtherLogs } from "../../../src/service/handlers.js";
-import { anybody, servicesOf } from "./calls.js";
-import { ClusterWorld, memberOf } from "./cluster-world.js";
+import { operationNames, operations } from "../../../src/common/api/operations.ts";
+import type { In, Name } from "../../../src/common/api/operations.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { LogScope } from "../../../src/security/log-scope.ts";
+import { hidingOtherLogs } from "../../../src/service/handlers.ts";
+import { anybody, servicesOf } from "./calls.ts";
+import { ClusterWorld, memberOf } from "./cluster-world.ts";
 
 const request = { log: "orders" } as In<Name>;
 const atLeader = operationNames.filter((name) => operations[name].at === "leader");

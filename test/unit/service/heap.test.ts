@@ -1,8 +1,8 @@
 /** The heap gives its current items in order, and doesn't keep outdated ones forever. */
 import { expect, test } from "vitest";
 
-import { Heap } from "../../../src/service/heap.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { Heap } from "../../../src/service/heap.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 
 test("gives the current items in order", () => {
   const random = new SeededRandom(1);

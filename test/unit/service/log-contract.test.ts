@@ -4,14 +4,14 @@
  */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import type { CommittedAppend, LogService, RangeStart } from "../../../src/service/api.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { ReplicatedLog } from "../../../src/service/records/replicated-log.js";
-import { MemoryLog } from "../../support/memory-log.js";
-import { ReplicaNet } from "../replica/replica-net.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import type { CommittedAppend, LogService, RangeStart } from "../../../src/service/api.ts";
+import type { PeerCalls } from "../../../src/service/peer-calls.ts";
+import { ReplicatedLog } from "../../../src/service/records/replicated-log.ts";
+import { MemoryLog } from "../../support/memory-log.ts";
+import { ReplicaNet } from "../replica/replica-net.ts";
 
 let net: ReplicaNet | undefined;
 

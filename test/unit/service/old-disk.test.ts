@@ -1,9 +1,9 @@
 /** The leader doesn't count on a member whose disk was put back from an older snapshot. */
 import { expect, test } from "vitest";
 
-import { combineExplanations } from "../../../src/service/explain/gather.js";
-import { settled } from "../storage/simulated.js";
-import { ClusterWorld, memberOf } from "./cluster-world.js";
+import { combineExplanations } from "../../../src/service/explain/gather.ts";
+import { settled } from "../storage/simulated.ts";
+import { ClusterWorld, memberOf } from "./cluster-world.ts";
 
 function withOldDisk(): ClusterWorld {
   const world = new ClusterWorld();

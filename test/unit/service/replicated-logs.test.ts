@@ -1,17 +1,17 @@
 /** Named logs over three real replicas: created, changed, deleted, and copied by snapshots. */
 import { afterEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import type { LogService } from "../../../src/service/api.js";
-import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
-import type { ReplicatedLogsParts } from "../../../src/service/logs/replicated-logs.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { ReplicaNet, until } from "../replica/replica-net.js";
-import { settled } from "../storage/simulated.js";
-import { answering } from "./calls.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../src/common/system.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import type { LogService } from "../../../src/service/api.ts";
+import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.ts";
+import type { ReplicatedLogsParts } from "../../../src/service/logs/replicated-logs.ts";
+import type { PeerCalls } from "../../../src/service/peer-calls.ts";
+import { ReplicaNet, until } from "../replica/replica-net.ts";
+import { settled } from "../storage/simulated.ts";
+import { answering } from "./calls.ts";
 
 let net: ReplicaNet;
 

@@ -1,8 +1,8 @@
 /** Members whose options differ: the most cautious voter counts, and a finding names the odd one. */
 import { expect, test } from "vitest";
 
-import type { NodeOptions } from "../../../src/agent/options/options.js";
-import { simulatedOf, tunedCluster } from "../../support/tuned-cluster.js";
+import type { NodeOptions } from "../../../src/agent/options/options.ts";
+import { simulatedOf, tunedCluster } from "../../support/tuned-cluster.ts";
 
 type Options = Partial<NodeOptions>;
 

@@ -1,12 +1,12 @@
 /** Consistency checks on a node that is very slow to compute its checksums. */
 import { expect, test, vi } from "vitest";
 
-import { WorkBudget } from "../../../src/common/work-budget.js";
-import { RetainedStates } from "../../../src/replica/retained-states.js";
-import { collectChecksums } from "../../../src/service/consistency-check/collect-checksums.js";
-import type { ChecksumRoundParts } from "../../../src/service/consistency-check/collect-checksums.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { manualClock } from "../storage/simulated.js";
+import { WorkBudget } from "../../../src/common/work-budget.ts";
+import { RetainedStates } from "../../../src/replica/retained-states.ts";
+import { collectChecksums } from "../../../src/service/consistency-check/collect-checksums.ts";
+import type { ChecksumRoundParts } from "../../../src/service/consistency-check/collect-checksums.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 const { signal } = new AbortController();
 

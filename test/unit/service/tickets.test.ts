@@ -1,13 +1,13 @@
 /** The leader's side of tickets: the order of changes, elections, and the bounds of its memory. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { present } from "../../../src/common/assert.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { Replica } from "../../../src/replica/replica.js";
-import { confirmLead } from "../../../src/service/leader.js";
-import { Tickets } from "../../../src/service/tickets.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { turns } from "../client/manual-clock.js";
+import { present } from "../../../src/common/assert.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { Replica } from "../../../src/replica/replica.ts";
+import { confirmLead } from "../../../src/service/leader.ts";
+import { Tickets } from "../../../src/service/tickets.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { turns } from "../client/manual-clock.ts";
 
 const outdated = { code: "ticket-outdated", outcome: "not_applied" };
 

@@ -1,9 +1,9 @@
 /** Lists of logs for callers that may only use some of them. */
 import { describe, expect, test } from "vitest";
 
-import { everyLog, LogScope } from "../../../src/security/log-scope.js";
-import type { LogDescription, LogsRequest, LogsService } from "../../../src/service/api.js";
-import { listVisible } from "../../../src/service/logs/visible-logs.js";
+import { everyLog, LogScope } from "../../../src/security/log-scope.ts";
+import type { LogDescription, LogsRequest, LogsService } from "../../../src/service/api.ts";
+import { listVisible } from "../../../src/service/logs/visible-logs.ts";
 
 /** A service with these logs, and the requests that it got. */
 function serviceWith(names: readonly string[]) {

@@ -3,8 +3,8 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { waitForCall } from "../../../src/service/waiting.js";
-import { manualClock } from "../storage/simulated.js";
+import { waitForCall } from "../../../src/service/waiting.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 test.each(["done", "timeout", "aborted"] as const)(
   "a wait that is %s leaves nothing",

@@ -3,7 +3,7 @@
  */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
+import { encodeRecords } from "../../../src/common/record.ts";
 import {
   conditionBytesMax,
   conditionBytesOf,
@@ -11,15 +11,15 @@ import {
   decodeCommand,
   encodeAppends,
   encodeSettings,
-} from "../../../src/state-machine/command.js";
-import type { Append } from "../../../src/state-machine/command.js";
+} from "../../../src/state-machine/command.ts";
+import type { Append } from "../../../src/state-machine/command.ts";
 import {
   frameBody,
   frameKinds,
   framePreamble,
   isBodyValid,
   readHeader,
-} from "../../../src/storage/frame.js";
+} from "../../../src/storage/frame.ts";
 
 function appendOf(texts: readonly string[], expectedOffset?: number): Append {
   const records = encodeRecords(texts.map((text) => ({ value: Buffer.from(text) })));

@@ -1,9 +1,9 @@
 /** Frames of commands, as a replica makes them, and a helper that gets their results. */
-import { encodeCommand } from "../../../src/state-machine/command.js";
-import type { CursorChange } from "../../../src/state-machine/cursors/table.js";
-import type { LogChanges } from "../../../src/state-machine/log-table.js";
-import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.js";
-import { frameKinds } from "../../../src/storage/frame.js";
+import { encodeCommand } from "../../../src/state-machine/command.ts";
+import type { CursorChange } from "../../../src/state-machine/cursors/table.ts";
+import type { LogChanges } from "../../../src/state-machine/log-table.ts";
+import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.ts";
+import { frameKinds } from "../../../src/storage/frame.ts";
 
 export function encodeCursorChanges(changes: readonly CursorChange[], timestampMs: number): Buffer {
   return encodeCommand(frameKinds.cursors, changes, timestampMs);

@@ -1,8 +1,8 @@
 /** Schedules in a cluster that release 0.4.0 has restored, before and after format 5. */
 import { expect, test } from "vitest";
 
-import { ScheduleTable } from "../../../src/state-machine/queues/schedule-table.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import { ScheduleTable } from "../../../src/state-machine/queues/schedule-table.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
 
 const declared = (name: string) => ({
   log: 0,

@@ -1,19 +1,19 @@
 /** The rules of disk format 8 start with its entry, and survive a restart after any entry. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
-import { encodeFormat, firstPart } from "./commands.js";
+} from "../../../src/storage/checkpoint/checkpoint-text.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
+import { encodeFormat, firstPart } from "./commands.ts";
 
 const records = encodeRecords([{ value: Buffer.from("a") }]);
 

@@ -1,7 +1,7 @@
 /** From disk format 9 on, an index by key is wide if it's new. */
 import { expect, test } from "vitest";
 
-import { LogTable } from "../../../src/state-machine/log-table.js";
+import { LogTable } from "../../../src/state-machine/log-table.ts";
 
 test("only an index that starts in format 9 is wide, in all partitions", () => {
   const table = new LogTable(undefined);

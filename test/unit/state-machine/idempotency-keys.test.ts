@@ -3,15 +3,15 @@ import { hash } from "node:crypto";
 
 import { expect, test, vi } from "vitest";
 
-import { IdempotencyKeys } from "../../../src/state-machine/idempotency-keys.js";
-import { Producers, certaintyMs } from "../../../src/state-machine/producers.js";
+import { IdempotencyKeys } from "../../../src/state-machine/idempotency-keys.ts";
+import { Producers, certaintyMs } from "../../../src/state-machine/producers.ts";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { keyDigestLength } from "../../../src/storage/checkpoint/rows.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
+} from "../../../src/storage/checkpoint/checkpoint-text.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { keyDigestLength } from "../../../src/storage/checkpoint/rows.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 
 const clock = { ms: 0, now: () => clock.ms };
 const keyOf = (nth: number) => ({

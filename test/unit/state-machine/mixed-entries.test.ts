@@ -4,18 +4,18 @@
  */
 import { expect, onTestFinished, test } from "vitest";
 
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { encodeAppends, encodeParts, encodeSettings } from "../../../src/state-machine/command.js";
-import type { Append, Part } from "../../../src/state-machine/command.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
-import type { Applied } from "../../../src/state-machine/state-machine.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { readHeader } from "../../../src/storage/frame.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
-import { encodeCursorChanges, encodeLogChanges, encodeTrim } from "./commands.js";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { encodeAppends, encodeParts, encodeSettings } from "../../../src/state-machine/command.ts";
+import type { Append, Part } from "../../../src/state-machine/command.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import type { Applied } from "../../../src/state-machine/state-machine.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.ts";
+import { segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import { readHeader } from "../../../src/storage/frame.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
+import { encodeCursorChanges, encodeLogChanges, encodeTrim } from "./commands.ts";
 
 const retention = { retentionBytes: 0, retentionMs: 0 };
 

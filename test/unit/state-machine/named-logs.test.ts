@@ -4,21 +4,21 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { encodeAppends, encodeParts, encodeSettings } from "../../../src/state-machine/command.js";
-import type { Append } from "../../../src/state-machine/command.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
-import type { Applied } from "../../../src/state-machine/state-machine.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { logDirectory, segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { frameBytesOf, readHeader } from "../../../src/storage/frame.js";
-import type { FrameHeader } from "../../../src/storage/frame.js";
-import { manualClock, quickDisk, randomFrom } from "../storage/simulated.js";
-import { encodeLogChanges } from "./commands.js";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { encodeAppends, encodeParts, encodeSettings } from "../../../src/state-machine/command.ts";
+import type { Append } from "../../../src/state-machine/command.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import type { Applied } from "../../../src/state-machine/state-machine.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.ts";
+import { logDirectory, segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import { frameBytesOf, readHeader } from "../../../src/storage/frame.ts";
+import type { FrameHeader } from "../../../src/storage/frame.ts";
+import { manualClock, quickDisk, randomFrom } from "../storage/simulated.ts";
+import { encodeLogChanges } from "./commands.ts";
 
 const retention = { retentionBytes: 0, retentionMs: 0 };
 const opened: CommitLogs[] = [];

@@ -6,8 +6,8 @@ import {
   epochSequences as epoch,
   sequenceAfter,
   wrapSequence as wrap,
-} from "../../../src/state-machine/kafka/sequences.js";
-import { Producers } from "../../../src/state-machine/producers.js";
+} from "../../../src/state-machine/kafka/sequences.ts";
+import { Producers } from "../../../src/state-machine/producers.ts";
 
 const clock = { now: () => 0 };
 const limits = { named: 2, clients: 2, keys: 2 };

@@ -3,15 +3,15 @@
  */
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
+import { systemClock } from "../../../src/common/system.ts";
 import {
   Producers,
   appendCountMax,
   certaintyMs,
   idIn,
   producerCountMax,
-} from "../../../src/state-machine/producers.js";
-import type { ProducerRow } from "../../../src/storage/checkpoint/rows.js";
+} from "../../../src/state-machine/producers.ts";
+import type { ProducerRow } from "../../../src/storage/checkpoint/rows.ts";
 
 let offset = 0;
 

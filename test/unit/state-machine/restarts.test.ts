@@ -4,17 +4,17 @@
  */
 import { expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { encodeAppends, encodeParts, encodeSettings } from "../../../src/state-machine/command.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { manualClock, quickDisk } from "../storage/simulated.js";
-import { encodeCursorChanges, encodeLogChanges } from "./commands.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { encodeAppends, encodeParts, encodeSettings } from "../../../src/state-machine/command.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { manualClock, quickDisk } from "../storage/simulated.ts";
+import { encodeCursorChanges, encodeLogChanges } from "./commands.ts";
 
 const records = encodeRecords(["a", "b", "c"].map((text) => ({ value: Buffer.from(text) })));
 const append = { log: 0, records, count: 3 };

@@ -1,11 +1,11 @@
 /** What the checksums of a state depend on, and what they must not depend on. */
 import { expect, test } from "vitest";
 
-import { finish } from "../../../src/common/work-budget.js";
-import { differing } from "../../../src/service/consistency-check/difference.js";
-import { digestOf } from "../../../src/state-machine/state-digest.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { noRows } from "../../../src/storage/checkpoint/rows.js";
+import { finish } from "../../../src/common/work-budget.ts";
+import { differing } from "../../../src/service/consistency-check/difference.ts";
+import { digestOf } from "../../../src/state-machine/state-digest.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { noRows } from "../../../src/storage/checkpoint/rows.ts";
 
 const differences = (...states: object[]): string[] =>
   differing(states.map((state) => finish(digestOf({ ...emptyCheckpoint, ...state })).tables));

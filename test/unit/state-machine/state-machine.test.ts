@@ -3,21 +3,21 @@
  */
 import { expect, test } from "vitest";
 
-import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
-import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.js";
-import type { Append } from "../../../src/state-machine/command.js";
-import { appendCountMax } from "../../../src/state-machine/producers.js";
-import { StateMachine } from "../../../src/state-machine/state-machine.js";
-import type { Input } from "../../../src/state-machine/state-machine.js";
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
-import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { manualClock, quickDisk, randomFrom, slowDisk, unevenDisk } from "../storage/simulated.js";
-import { firstPart, encodeCursorChanges, encodeTrim } from "./commands.js";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { encodeAppends, encodeSettings } from "../../../src/state-machine/command.ts";
+import type { Append } from "../../../src/state-machine/command.ts";
+import { appendCountMax } from "../../../src/state-machine/producers.ts";
+import { StateMachine } from "../../../src/state-machine/state-machine.ts";
+import type { Input } from "../../../src/state-machine/state-machine.ts";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLog } from "../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.ts";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.ts";
+import type { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { manualClock, quickDisk, randomFrom, slowDisk, unevenDisk } from "../storage/simulated.ts";
+import { firstPart, encodeCursorChanges, encodeTrim } from "./commands.ts";
 
 interface Node {
   readonly disk: SimulatedDisk;

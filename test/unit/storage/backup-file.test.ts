@@ -6,9 +6,9 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import { holeOf, stubAt } from "../../../src/common/holes.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import type { RecordBatch, RecordContent } from "../../../src/common/record.js";
+import { holeOf, stubAt } from "../../../src/common/holes.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import type { RecordBatch, RecordContent } from "../../../src/common/record.ts";
 import {
   BackupReader,
   BackupWriter,
@@ -20,24 +20,24 @@ import {
   encodeBackupTrailer,
   fileSink,
   looksLikeBackup,
-} from "../../../src/storage/backup-file.js";
+} from "../../../src/storage/backup-file.ts";
 import type {
   BackupContents,
   BackupOrigin,
   BackupSummary,
-} from "../../../src/storage/backup-file.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";
+} from "../../../src/storage/backup-file.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { readWholeFile, writeAll } from "../../../src/storage/disk/disk.ts";
 import {
   allocateFrame,
   frameBody,
   frameHeaderBytes,
   frameKinds,
   sealFrame,
-} from "../../../src/storage/frame.js";
-import type { NewHeader } from "../../../src/storage/frame.js";
-import { quickDisk, randomFrom } from "./simulated.js";
+} from "../../../src/storage/frame.ts";
+import type { NewHeader } from "../../../src/storage/frame.ts";
+import { quickDisk, randomFrom } from "./simulated.ts";
 
 const origin: BackupOrigin = {
   clusterId: "00000000-0000-4000-8000-00000000000c",

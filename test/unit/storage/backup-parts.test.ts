@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
+import { encodeRecords } from "../../../src/common/record.ts";
 import {
   BackupReader,
   BackupWriter,
@@ -13,15 +13,15 @@ import {
   encodeBackupHeader,
   looksLikeBackup,
   takenMsOf,
-} from "../../../src/storage/backup-file.js";
-import type { BackupContents } from "../../../src/storage/backup-file.js";
-import { encodeCheckpoint } from "../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError, NewerFormatError } from "../../../src/storage/damage.js";
-import { writeAll } from "../../../src/storage/disk/disk.js";
-import { frameKinds, stampSlot } from "../../../src/storage/frame.js";
-import { refuseNewerFrames } from "../../../src/storage/newer-format.js";
-import { quickDisk, randomFrom } from "./simulated.js";
+} from "../../../src/storage/backup-file.ts";
+import type { BackupContents } from "../../../src/storage/backup-file.ts";
+import { encodeCheckpoint } from "../../../src/storage/checkpoint/checkpoint-text.ts";
+import { emptyCheckpoint, formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { DamageError, NewerFormatError } from "../../../src/storage/damage.ts";
+import { writeAll } from "../../../src/storage/disk/disk.ts";
+import { frameKinds, stampSlot } from "../../../src/storage/frame.ts";
+import { refuseNewerFrames } from "../../../src/storage/newer-format.ts";
+import { quickDisk, randomFrom } from "./simulated.ts";
 
 const origin = { clusterId: "c", startOffset: 0, takenMs: 77 };
 const cluster = {

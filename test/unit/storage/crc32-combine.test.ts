@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { crc32Combine } from "../../../src/storage/crc32-combine.js";
+import { crc32Combine } from "../../../src/storage/crc32-combine.ts";
 
 test.each([0, 1, 4095, 4096, 65_537, 2 ** 24 - 1])("continues over %i bytes", (length) => {
   const bytes = Buffer.alloc(length, "proglog");

@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { crc32Between } from "../../../src/storage/crc32-range.js";
+import { crc32Between } from "../../../src/storage/crc32-range.ts";
 
 test("equals Node's checksum at every length, even beyond the buffer's end", () => {
   const bytes = Buffer.from(Array.from({ length: 400 }, (_, at) => (at * at * 31 + 7) & 0xff));

@@ -7,8 +7,8 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { encodeAppends, encodeParts, partBytes } from "../../../src/state-machine/command.js";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { encodeAppends, encodeParts, partBytes } from "../../../src/state-machine/command.ts";
 import {
   backupDescriptionBytes,
   backupHeaderBytes,
@@ -16,18 +16,18 @@ import {
   encodeBackupDescription,
   encodeBackupHeader,
   encodeBackupTrailer,
-} from "../../../src/storage/backup-file.js";
-import { SparseIndex } from "../../../src/storage/commit-log/sparse-index.js";
+} from "../../../src/storage/backup-file.ts";
+import { SparseIndex } from "../../../src/storage/commit-log/sparse-index.ts";
 import {
   allocateFrame,
   frameHeaderBytes,
   frameKinds,
   sealFrame,
-} from "../../../src/storage/frame.js";
+} from "../../../src/storage/frame.ts";
 import {
   encodeRaftFileHeader,
   raftFileHeaderBytes,
-} from "../../../src/storage/raft-log/raft-file.js";
+} from "../../../src/storage/raft-log/raft-file.ts";
 
 /** Prettier pads the cells of tables. One space is enough here. */
 const text = ["internals/formats.md", "reference/record-batches.md"]

@@ -22,8 +22,8 @@ import {
   sealHeader,
   stampLocation,
   stampSlot,
-} from "../../../src/storage/frame.js";
-import type { FrameHeader } from "../../../src/storage/frame.js";
+} from "../../../src/storage/frame.ts";
+import type { FrameHeader } from "../../../src/storage/frame.ts";
 
 const fields = {
   kind: frameKinds.records,

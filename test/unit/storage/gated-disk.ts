@@ -1,6 +1,6 @@
 /** A quick disk on which chosen calls wait until the test lets them go on. */
-import type { DiskCall, SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import { quickDisk } from "./simulated.js";
+import type { DiskCall, SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import { quickDisk } from "./simulated.ts";
 
 export interface GatedDisk {
   readonly disk: SimulatedDisk;

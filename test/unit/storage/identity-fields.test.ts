@@ -1,9 +1,9 @@
 /** An identity with a right checksum still needs each of its fields. */
 import { expect, test } from "vitest";
 
-import { DamageError } from "../../../src/storage/damage.js";
-import { readIdentity, writeIdentity } from "../../../src/storage/identity.js";
-import { quickDisk } from "./simulated.js";
+import { DamageError } from "../../../src/storage/damage.ts";
+import { readIdentity, writeIdentity } from "../../../src/storage/identity.ts";
+import { quickDisk } from "./simulated.ts";
 
 const pledge = { founderId: "f", clusterId: "c", nth: 2 };
 const formation = { pledge, nth: 3, founderAddr: "founder" };

@@ -2,16 +2,16 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import { DamageError, IntactDataError } from "../../../src/storage/damage.js";
-import { replaceFile } from "../../../src/storage/disk/disk.js";
+import { DamageError, IntactDataError } from "../../../src/storage/damage.ts";
+import { replaceFile } from "../../../src/storage/disk/disk.ts";
 import {
   identityFaults,
   readIdentity,
   restoreIdentity,
   refuseLostIdentity,
   writeIdentity,
-} from "../../../src/storage/identity.js";
-import { quickDisk, settled } from "./simulated.js";
+} from "../../../src/storage/identity.ts";
+import { quickDisk, settled } from "./simulated.ts";
 
 const identity = {
   nodeId: "5f0c2f2e-8f39-4a70-9b0a-3f2f7c8d5a11",

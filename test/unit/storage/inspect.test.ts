@@ -14,17 +14,17 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.js";
-import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.js";
-import { storeName } from "../../../src/storage/commit-log/segment.js";
-import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
-import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
-import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { raftFileHeaderBytes } from "../../../src/storage/raft-log/raft-file.js";
-import { add, openCommitLog } from "./commit-log/commit-log-fixture.js";
-import { append, configurationEntry, entries, openLog } from "./raft-log/raft-log-fixture.js";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { LevelDbCheckpointStore } from "../../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.ts";
+import { storeName } from "../../../src/storage/commit-log/segment.ts";
+import { NodeDisk } from "../../../src/storage/disk/node-disk.ts";
+import { noFormation, writeIdentity } from "../../../src/storage/identity.ts";
+import { inspectDirectory } from "../../../src/storage/inspect/inspect.ts";
+import { raftFileHeaderBytes } from "../../../src/storage/raft-log/raft-file.ts";
+import { add, openCommitLog } from "./commit-log/commit-log-fixture.ts";
+import { append, configurationEntry, entries, openLog } from "./raft-log/raft-log-fixture.ts";
 
 let directory: string;
 

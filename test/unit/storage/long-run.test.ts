@@ -5,19 +5,19 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
+import { encodeRecords } from "../../../src/common/record.ts";
 import {
   CommitLog,
   commitLogDefaults,
   emptyCommitLog,
-} from "../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.js";
-import { segmentPath } from "../../../src/storage/commit-log/segment.js";
-import { TailCache, TailLimit } from "../../../src/storage/commit-log/tail-cache.js";
-import { syncFile } from "../../../src/storage/disk/disk.js";
-import { EntryLocations } from "../../../src/storage/raft-log/entry-locations.js";
-import { settledSegments } from "./settled-segments.js";
-import { manualClock, quickDisk, settled } from "./simulated.js";
+} from "../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.ts";
+import { segmentPath } from "../../../src/storage/commit-log/segment.ts";
+import { TailCache, TailLimit } from "../../../src/storage/commit-log/tail-cache.ts";
+import { syncFile } from "../../../src/storage/disk/disk.ts";
+import { EntryLocations } from "../../../src/storage/raft-log/entry-locations.ts";
+import { settledSegments } from "./settled-segments.ts";
+import { manualClock, quickDisk, settled } from "./simulated.ts";
 
 /** Each of these handles one entry or batch, and drops the old ones from time to time. */
 const lives: readonly (readonly [string, () => (nth: number) => void])[] = [

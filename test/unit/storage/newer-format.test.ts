@@ -1,14 +1,14 @@
 /** An entry that starts an unknown disk format is refused, and never counts as damage. */
 import { expect, test } from "vitest";
 
-import { asDamage } from "../../../src/restore/bucket/bucket-calls.js";
-import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
-import { NewerFormatError } from "../../../src/storage/damage.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
-import { refuseNewerFrames } from "../../../src/storage/newer-format.js";
-import { salvageRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.js";
-import { append, entry, openLog } from "./raft-log/raft-log-fixture.js";
-import { quickDisk } from "./simulated.js";
+import { asDamage } from "../../../src/restore/bucket/bucket-calls.ts";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
+import { NewerFormatError } from "../../../src/storage/damage.ts";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.ts";
+import { refuseNewerFrames } from "../../../src/storage/newer-format.ts";
+import { salvageRaftLog } from "../../../src/storage/raft-log/raft-log-recovery.ts";
+import { append, entry, openLog } from "./raft-log/raft-log-fixture.ts";
+import { quickDisk } from "./simulated.ts";
 
 const newer = formatVersionMax + 1;
 

@@ -1,11 +1,11 @@
 /** An overlay disk sees its own changes, and the underlying disk stays unchanged. */
 import { expect, test } from "vitest";
 
-import { randomInteger } from "../../../src/common/random.js";
-import { readWholeFile, replaceFile, writeAll } from "../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../src/storage/disk/disk.js";
-import { OverlayDisk, OverlayLimitError } from "../../../src/storage/disk/overlay-disk.js";
-import { quickDisk, randomFrom } from "./simulated.js";
+import { randomInteger } from "../../../src/common/random.ts";
+import { readWholeFile, replaceFile, writeAll } from "../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../src/storage/disk/disk.ts";
+import { OverlayDisk, OverlayLimitError } from "../../../src/storage/disk/overlay-disk.ts";
+import { quickDisk, randomFrom } from "./simulated.ts";
 
 async function filesOf(disk: Disk): Promise<Record<string, string>> {
   const files: Record<string, string> = {};

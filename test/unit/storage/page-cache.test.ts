@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 
-import { PageCache } from "../../../src/storage/page-cache.js";
-import type { CachedPages } from "../../../src/storage/page-cache.js";
+import { PageCache } from "../../../src/storage/page-cache.ts";
+import type { CachedPages } from "../../../src/storage/page-cache.ts";
 
 test("drops the least recently used page of any file, and reuses a forgotten file's memory", () => {
   const cache = new PageCache(5000);

@@ -1,8 +1,8 @@
 /** A record's own time counts if it has one, and otherwise the time of its batch. */
 import { expect, test } from "vitest";
 
-import { encodeRecords, recordAttributes } from "../../../src/common/record.js";
-import { latestTimeOf } from "../../../src/storage/record-time.js";
+import { encodeRecords, recordAttributes } from "../../../src/common/record.ts";
+import { latestTimeOf } from "../../../src/storage/record-time.ts";
 
 test.each([
   [[], -Infinity],

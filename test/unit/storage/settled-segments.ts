@@ -1,5 +1,5 @@
-import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
-import type { SegmentRef } from "../../../src/storage/commit-log/segment.js";
+import type { CommitLog } from "../../../src/storage/commit-log/commit-log.ts";
+import type { SegmentRef } from "../../../src/storage/commit-log/segment.ts";
 
 /** The sealed segments that are completely written, oldest first. */
 export function settledSegments(log: CommitLog): SegmentRef[] {

@@ -3,12 +3,12 @@
  * simulated disks whose calls complete within the same turn. So a test can crash at every disk call
  * of a run within milliseconds.
  */
-import type { Clock } from "../../../src/common/clock.js";
-import { randomInteger } from "../../../src/common/random.js";
-import type { Random } from "../../../src/common/random.js";
-import type { Disk } from "../../../src/storage/disk/disk.js";
-import { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
-import type { SimulatedDiskOptions } from "../../../src/testing/simulated/disk.js";
+import type { Clock } from "../../../src/common/clock.ts";
+import { randomInteger } from "../../../src/common/random.ts";
+import type { Random } from "../../../src/common/random.ts";
+import type { Disk } from "../../../src/storage/disk/disk.ts";
+import { SimulatedDisk } from "../../../src/testing/simulated/disk.ts";
+import type { SimulatedDiskOptions } from "../../../src/testing/simulated/disk.ts";
 
 /** A small seeded random generator (mulberry32). */
 export function randomFrom(seed: number): Random {

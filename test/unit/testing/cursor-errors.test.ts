@@ -1,8 +1,8 @@
 /** What a program is told when its records are trimmed, or when it was away for too long. */
 import { expect, test } from "vitest";
 
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
-import { TestCluster } from "../../../src/testing/index.js";
+import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 async function nextOf(loop: AsyncGenerator<CursorRecord, void>): Promise<CursorRecord> {
   const { value } = await loop.next();

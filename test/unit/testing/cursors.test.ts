@@ -4,10 +4,10 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
-import type { ClientLog } from "../../../src/client/grpc/client-log.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestClient } from "../../../src/testing/index.js";
+import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { ClientLog } from "../../../src/client/grpc/client-log.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestClient } from "../../../src/testing/index.ts";
 
 interface World {
   readonly cluster: TestCluster;

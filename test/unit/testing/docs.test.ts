@@ -4,10 +4,10 @@
  */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
-import { runBlock } from "../../e2e/documents/blocks.js";
-import { membersIn } from "../../repo/docs/tables.js";
-import { read } from "../../repo/tidy/tree.js";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { runBlock } from "../../e2e/documents/blocks.ts";
+import { membersIn } from "../../repo/docs/tables.ts";
+import { read } from "../../repo/tidy/tree.ts";
 
 const page = read("docs/guide/testing-your-program.md");
 

@@ -3,10 +3,10 @@ import { createHash } from "node:crypto";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { ProglogError } from "../../../src/index.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { runBlock } from "../../e2e/documents/blocks.js";
-import { read } from "../../repo/tidy/tree.js";
+import { ProglogError } from "../../../src/index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { runBlock } from "../../e2e/documents/blocks.ts";
+import { read } from "../../repo/tidy/tree.ts";
 
 /** Runs the first snippet after a heading, and returns what it has printed. */
 async function run(

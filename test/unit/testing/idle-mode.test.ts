@@ -1,9 +1,9 @@
 /** A healthy cluster skips a long time with few events, and a program sees no difference. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { EventQueue } from "../../../src/testing/event-queue.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestClient } from "../../../src/testing/index.js";
+import { EventQueue } from "../../../src/testing/event-queue.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestClient } from "../../../src/testing/index.ts";
 
 const hourMs = 3_600_000;
 

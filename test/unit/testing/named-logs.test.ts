@@ -4,10 +4,10 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { ClientLog, ConsumeOptions } from "../../../src/client/grpc/client-log.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestClient } from "../../../src/testing/index.js";
-import { refusedWith } from "../../support/refused.js";
+import type { ClientLog, ConsumeOptions } from "../../../src/client/grpc/client-log.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestClient } from "../../../src/testing/index.ts";
+import { refusedWith } from "../../support/refused.ts";
 
 async function start(): Promise<{ cluster: TestCluster; client: TestClient }> {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });

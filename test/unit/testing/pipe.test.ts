@@ -6,9 +6,9 @@
  */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestClient } from "../../../src/testing/index.js";
-import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestClient } from "../../../src/testing/index.ts";
+import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 
 const killCount = Number(process.env["PROGLOG_PIPE_KILLS"] ?? 12);
 

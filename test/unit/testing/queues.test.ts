@@ -4,9 +4,9 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { GiveUp, RetryAfter } from "../../../src/index.js";
-import type { ConsumedRecord, Job, QueueOptions } from "../../../src/index.js";
-import { TestCluster } from "../../../src/testing/index.js";
+import { GiveUp, RetryAfter } from "../../../src/index.ts";
+import type { ConsumedRecord, Job, QueueOptions } from "../../../src/index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;
 const never = async (): Promise<void> => new Promise(() => undefined);

@@ -8,7 +8,7 @@ import { MessagePort, Worker } from "node:worker_threads";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 type Work = () => Promise<unknown>;
 const nothing: Work = async () => undefined;

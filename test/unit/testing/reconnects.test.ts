@@ -3,7 +3,7 @@
  */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 test("a loop and a producer recover from the last of many restarts as quickly as from the first", async () => {
   await using cluster = await TestCluster.start({ nodes: 1 });

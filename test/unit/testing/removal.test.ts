@@ -1,10 +1,10 @@
 /** A program compacts and erases on a simulated cluster, without waiting for real time. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { json } from "../../../src/index.js";
-import { EventQueue } from "../../../src/testing/event-queue.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import { all } from "../client/queues/cluster.js";
+import { json } from "../../../src/index.ts";
+import { EventQueue } from "../../../src/testing/event-queue.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import { all } from "../client/queues/cluster.ts";
 
 const hourMs = 60 * 60 * 1000;
 const dayMs = 24 * hourMs;

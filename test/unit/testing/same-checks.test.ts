@@ -1,8 +1,8 @@
 /** A simulated node accepts and refuses the same requests as a real one. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestClusterOptions } from "../../../src/testing/index.js";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestClusterOptions } from "../../../src/testing/index.ts";
 
 async function start(options: TestClusterOptions): Promise<TestCluster> {
   const cluster = await TestCluster.start(options);

@@ -3,8 +3,8 @@ import { setImmediate as nextTurn, setTimeout as realSleep } from "node:timers/p
 
 import { expect, test } from "vitest";
 
-import type { ConsumeOptions } from "../../../src/index.js";
-import { TestCluster } from "../../../src/testing/index.js";
+import type { ConsumeOptions } from "../../../src/index.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 /** Runs readers, a timer, appends and faults. @returns Everything that the program has seen. */
 async function mixedRun(seed: number, realWait: () => Promise<unknown>): Promise<unknown[]> {

@@ -1,18 +1,18 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { readWholeFile, replaceFile, syncFile, writeAll } from "../../../src/storage/disk/disk.js";
-import type { DiskFile } from "../../../src/storage/disk/disk.js";
-import { SimulatedDisk, scheduleOn } from "../../../src/testing/simulated/disk.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { readWholeFile, replaceFile, syncFile, writeAll } from "../../../src/storage/disk/disk.ts";
+import type { DiskFile } from "../../../src/storage/disk/disk.ts";
+import { SimulatedDisk, scheduleOn } from "../../../src/testing/simulated/disk.ts";
 import type {
   CrashMode,
   DiskCall,
   DiskVerdict,
   SimulatedDiskOptions,
-} from "../../../src/testing/simulated/disk.js";
-import { diskContract, faultOf } from "../storage/disk/disk-contract.js";
-import { randomFrom } from "../storage/simulated.js";
+} from "../../../src/testing/simulated/disk.ts";
+import { diskContract, faultOf } from "../storage/disk/disk-contract.ts";
+import { randomFrom } from "../storage/simulated.ts";
 
 function makeDisk(seed = 1, options: Partial<SimulatedDiskOptions> = {}): SimulatedDisk {
   return new SimulatedDisk({

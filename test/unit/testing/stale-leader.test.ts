@@ -4,14 +4,14 @@
  */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import type { NodeCore } from "../../../src/agent/node-core.js";
-import { present } from "../../../src/common/assert.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { encodeRecords } from "../../../src/common/record.js";
-import { Cursors } from "../../../src/service/cursors/cursors.js";
-import { TestCluster } from "../../../src/testing/index.js";
-import type { TestNode } from "../../../src/testing/index.js";
-import { manualClock } from "../storage/simulated.js";
+import type { NodeCore } from "../../../src/agent/node-core.ts";
+import { present } from "../../../src/common/assert.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { encodeRecords } from "../../../src/common/record.ts";
+import { Cursors } from "../../../src/service/cursors/cursors.ts";
+import { TestCluster } from "../../../src/testing/index.ts";
+import type { TestNode } from "../../../src/testing/index.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 async function start(): Promise<TestCluster> {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });

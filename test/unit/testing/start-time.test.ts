@@ -1,7 +1,7 @@
 /** The option `startTime` of a test's cluster. */
 import { describe, expect, it } from "vitest";
 
-import { TestCluster, TestClusterError } from "../../../src/testing/index.js";
+import { TestCluster, TestClusterError } from "../../../src/testing/index.ts";
 
 const startTime = new Date("2031-05-06T07:08:09Z");
 const minuteMs = 60_000;

@@ -6,10 +6,10 @@ import { AsyncLocalStorage } from "node:async_hooks";
 
 import { afterEach, describe, expect, test, vi } from "vitest";
 
-import { Client, ProglogError, json } from "../../../src/index.js";
-import type { ConsumedRecord } from "../../../src/index.js";
-import { TestCluster, TestClusterError } from "../../../src/testing/index.js";
-import type { TestClient, TestClusterOptions, TestNode } from "../../../src/testing/index.js";
+import { Client, ProglogError, json } from "../../../src/index.ts";
+import type { ConsumedRecord } from "../../../src/index.ts";
+import { TestCluster, TestClusterError } from "../../../src/testing/index.ts";
+import type { TestClient, TestClusterOptions, TestNode } from "../../../src/testing/index.ts";
 
 let open: TestCluster | undefined;
 

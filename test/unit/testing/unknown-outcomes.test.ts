@@ -1,7 +1,7 @@
 /** The error of a repeated call takes every attempt into account, not only the last one. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 test("a commit that a lost leader may have made has an unknown outcome", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });

@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { systemEventLoop } from "../../../src/common/system.js";
-import { VirtualTime } from "../../../src/testing/virtual-time.js";
+import { systemEventLoop } from "../../../src/common/system.ts";
+import { VirtualTime } from "../../../src/testing/virtual-time.ts";
 
 function virtualTime(): VirtualTime {
   return new VirtualTime({

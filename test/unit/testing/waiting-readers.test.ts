@@ -1,7 +1,7 @@
 /** Readers that wait for the next record of the same log don't depend on each other. */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../src/testing/index.js";
+import { TestCluster } from "../../../src/testing/index.ts";
 
 test("a reader of a named log is told of new records after another one has left", async () => {
   await using cluster = await TestCluster.start({ nodes: 1, seed: 1 });

@@ -1,14 +1,14 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
+import { ProglogError } from "../../../src/common/errors.ts";
 import {
   dialTarget,
   formatAddress,
   parseAddress,
   requireAddress,
-} from "../../../src/wire/addresses.js";
-import { refusedWith } from "../../support/refused.js";
+} from "../../../src/wire/addresses.ts";
+import { refusedWith } from "../../support/refused.ts";
 
 test("parses names, IPv4 addresses and IPv6 addresses in brackets", () => {
   expect(parseAddress("localhost:8400")).toEqual({ host: "localhost", port: 8400 });

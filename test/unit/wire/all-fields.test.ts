@@ -1,10 +1,10 @@
 /** No converter drops a field. The compiler can't tell, because most fields are optional. */
 import { beforeAll, expect, test } from "vitest";
 
-import { operationNames } from "../../../src/common/api/operations.js";
-import { bindings } from "../../../src/wire/bindings.js";
-import type { Binding } from "../../../src/wire/bindings.js";
-import { fullValues } from "./full-values.js";
+import { operationNames } from "../../../src/common/api/operations.ts";
+import { bindings } from "../../../src/wire/bindings.ts";
+import type { Binding } from "../../../src/wire/bindings.ts";
+import { fullValues } from "./full-values.ts";
 
 const special: readonly (readonly [RegExp, readonly unknown[]])[] = [
   [/^addMember.request.rpcAddr$/, ["n4:8400"]],

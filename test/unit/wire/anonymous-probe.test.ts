@@ -6,9 +6,9 @@ import type { AddressInfo } from "node:net";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { probeAnonymously } from "../../../src/wire/anonymous-probe.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { eventually } from "../http/harness.js";
+import { probeAnonymously } from "../../../src/wire/anonymous-probe.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { eventually } from "../http/harness.ts";
 
 async function probeOf(answer: (stream: ServerHttp2Stream) => void) {
   const server = createServer().on("stream", (stream: ServerHttp2Stream) => {

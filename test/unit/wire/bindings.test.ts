@@ -1,13 +1,13 @@
 /** How operations travel. The previous release must understand every message. */
 import { expect, test } from "vitest";
 
-import { ownApiVersion } from "../../../src/common/api/api-version.js";
-import type { In, Name } from "../../../src/common/api/operations.js";
-import { ProduceBatchRequest } from "../../../src/gen/log/v1/log.js";
-import { bindings } from "../../../src/wire/bindings.js";
-import type { Binding } from "../../../src/wire/bindings.js";
-import { decodeBatchRequest, encodeBatchRequest } from "../../../src/wire/log-codec.js";
-import { selectionToWire } from "../../../src/wire/queues/queues.js";
+import { ownApiVersion } from "../../../src/common/api/api-version.ts";
+import type { In, Name } from "../../../src/common/api/operations.ts";
+import { ProduceBatchRequest } from "../../../src/gen/log/v1/log.ts";
+import { bindings } from "../../../src/wire/bindings.ts";
+import type { Binding } from "../../../src/wire/bindings.ts";
+import { decodeBatchRequest, encodeBatchRequest } from "../../../src/wire/log-codec.ts";
+import { selectionToWire } from "../../../src/wire/queues/queues.ts";
 
 const id = "n4";
 

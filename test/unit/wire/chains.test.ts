@@ -13,15 +13,15 @@ import {
 } from "@peculiar/x509";
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { nodeDnsName } from "../../../src/common/caller.js";
-import { systemClock } from "../../../src/common/system.js";
-import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { savedIn } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { authorityLink, dayMs, leafLink } from "../../support/security/chains.js";
-import type { Link, LinkOptions } from "../../support/security/chains.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { dialTls, say, startPort } from "./echo-port.js";
+import { nodeDnsName } from "../../../src/common/caller.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { savedIn } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { authorityLink, dayMs, leafLink } from "../../support/security/chains.ts";
+import type { Link, LinkOptions } from "../../support/security/chains.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { dialTls, say, startPort } from "./echo-port.ts";
 
 const root = await authorityLink("root", { toDay: 3000 });
 

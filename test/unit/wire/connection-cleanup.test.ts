@@ -7,12 +7,12 @@ import { once } from "node:events";
 import { ChannelCredentials } from "@grpc/grpc-js";
 import { beforeAll, expect, test } from "vitest";
 
-import { plainCaller } from "../../../src/common/caller.js";
-import { systemClock } from "../../../src/common/system.js";
-import { credentialsWith, ManagedCredentials } from "../../../src/wire/credentials.js";
-import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import { dial, dialTls, say, startPort } from "./echo-port.js";
+import { plainCaller } from "../../../src/common/caller.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { credentialsWith, ManagedCredentials } from "../../../src/wire/credentials.ts";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import { dial, dialTls, say, startPort } from "./echo-port.ts";
 
 let files: TlsFiles;
 

@@ -4,8 +4,8 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
-import { ConnectionPool } from "../../../src/wire/connection-pool.js";
-import { ManualClock } from "../client/manual-clock.js";
+import { ConnectionPool } from "../../../src/wire/connection-pool.ts";
+import { ManualClock } from "../client/manual-clock.ts";
 
 /** What a server with nghttp2's defaults allows. */
 const resetsAllowed = 1000;

@@ -7,11 +7,11 @@ import type { AddressInfo, Server, Socket } from "node:net";
 
 import { onTestFinished } from "vitest";
 
-import type { Caller } from "../../../src/common/caller.js";
-import { systemClock } from "../../../src/common/system.js";
-import { secure } from "../../../src/wire/handshake.js";
-import type { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { TlsListener } from "../../../src/wire/tls/tls-listener.js";
+import type { Caller } from "../../../src/common/caller.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { secure } from "../../../src/wire/handshake.ts";
+import type { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { TlsListener } from "../../../src/wire/tls/tls-listener.ts";
 
 export interface EchoPort {
   readonly port: TlsListener;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import ts from "typescript";
 
-import { root } from "../../repo/tidy/tree.js";
+import { root } from "../../repo/tidy/tree.ts";
 
 /** The values to use at a path such as `takeJobs.request.turn`, if its type allows too many. */
 export type Override = (path: string) => readonly unknown[] | undefined;

@@ -6,7 +6,7 @@ import {
   ProduceBatchRequest,
   ProduceBatchResponse,
   ProduceRequest,
-} from "../../../src/gen/log/v1/log.js";
+} from "../../../src/gen/log/v1/log.ts";
 import {
   batchesIn,
   decodeBatchRequest,
@@ -15,9 +15,9 @@ import {
   encodeBatchRequest,
   encodeBatchResponse,
   encodeConsumedBatch,
-} from "../../../src/wire/log-codec.js";
-import { refusedWith } from "../../support/refused.js";
-import { failureOf } from "../rpc/loopback.js";
+} from "../../../src/wire/log-codec.ts";
+import { refusedWith } from "../../support/refused.ts";
+import { failureOf } from "../rpc/loopback.ts";
 
 const safe = fc.oneof(
   fc.nat(),

@@ -10,14 +10,14 @@ import type { AddressInfo } from "node:net";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import type { Clock } from "../../../src/common/clock.js";
-import { systemClock } from "../../../src/common/system.js";
-import { Consistency, LogService } from "../../../src/gen/log/v1/log.js";
-import { credentialsWith, ManagedCredentials } from "../../../src/wire/credentials.js";
-import { NodeConnection } from "../../../src/wire/node-connection.js";
-import type { ConnectionParts } from "../../../src/wire/node-connection.js";
-import { manualClock, settled } from "../storage/simulated.js";
-import { startServer } from "./plain-server.js";
+import type { Clock } from "../../../src/common/clock.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { Consistency, LogService } from "../../../src/gen/log/v1/log.ts";
+import { credentialsWith, ManagedCredentials } from "../../../src/wire/credentials.ts";
+import { NodeConnection } from "../../../src/wire/node-connection.ts";
+import type { ConnectionParts } from "../../../src/wire/node-connection.ts";
+import { manualClock, settled } from "../storage/simulated.ts";
+import { startServer } from "./plain-server.ts";
 
 const read = { offset: 0n, consistency: Consistency.LOCAL };
 const terms = { kind: "read", timeoutMs: 20_000 } as const;

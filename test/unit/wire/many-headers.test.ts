@@ -1,10 +1,10 @@
 /** The codec for records with many headers agrees with the generated one. */
 import { expect, test } from "vitest";
 
-import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
-import { ConsumeResponse, ProduceRequest } from "../../../src/gen/log/v1/log.js";
-import { decodeSplitRequest, encodeConsumeResponse } from "../../../src/wire/many-headers.js";
-import { recordToWire } from "../../../src/wire/records.js";
+import { decodeRecord, encodeRecords } from "../../../src/common/record.ts";
+import { ConsumeResponse, ProduceRequest } from "../../../src/gen/log/v1/log.ts";
+import { decodeSplitRequest, encodeConsumeResponse } from "../../../src/wire/many-headers.ts";
+import { recordToWire } from "../../../src/wire/records.ts";
 
 const many = Array.from({ length: 3000 }, (_, at): [string, string] => [
   `h${at}`,

@@ -12,11 +12,11 @@ import {
   makeAuthority,
   makeKey,
   makeSigned,
-} from "../../../src/cli/proglog-node/certs/certificate.js";
-import { nodeDnsName } from "../../../src/common/caller.js";
-import { systemClock } from "../../../src/common/system.js";
-import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import type { TlsParts } from "../../support/security/certificates.js";
+} from "../../../src/cli/proglog-node/certs/certificate.ts";
+import { nodeDnsName } from "../../../src/common/caller.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
 
 const dayMs = 86_400_000;
 

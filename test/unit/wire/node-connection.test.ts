@@ -5,19 +5,19 @@ import { status } from "@grpc/grpc-js";
 import type { Metadata } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { Consistency, LogService } from "../../../src/gen/log/v1/log.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { Consistency, LogService } from "../../../src/gen/log/v1/log.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
 import {
   clusterIdKey,
   forwardedKey,
   localKey,
   NodeConnection,
   traceparentKey,
-} from "../../../src/wire/node-connection.js";
-import type { ConnectionParts } from "../../../src/wire/node-connection.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { startServer } from "./plain-server.js";
+} from "../../../src/wire/node-connection.ts";
+import type { ConnectionParts } from "../../../src/wire/node-connection.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { startServer } from "./plain-server.ts";
 
 function connect(port: number, parts: Partial<ConnectionParts> = {}): NodeConnection {
   const common = { clock: systemClock, credentials: () => credentialsWith({}) };

@@ -1,8 +1,8 @@
 /** Fields that a gRPC client in another language leaves out have their documented defaults. */
 import { expect, test } from "vitest";
 
-import { ConsumeRequest } from "../../../src/gen/log/v1/log.js";
-import { consistencyFrom, wireConsistency } from "../../../src/wire/records.js";
+import { ConsumeRequest } from "../../../src/gen/log/v1/log.ts";
+import { consistencyFrom, wireConsistency } from "../../../src/wire/records.ts";
 
 test("a read without a consistency is linearizable", () => {
   const { consistency } = ConsumeRequest.decode(Buffer.alloc(0));

@@ -1,7 +1,7 @@
 /** The generator notices if ts-proto's code no longer fits one of our patches. */
 import { expect, test } from "vitest";
 
-import { patched } from "../../../scripts/codegen/protobuf.js";
+import { patched } from "../../../scripts/codegen/protobuf.ts";
 
 const code = `
 requestSerialize: (value: A): Buffer => Buffer.from(A.encode(value).finish()),

@@ -5,13 +5,13 @@ import type { AddressInfo, Socket } from "node:net";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { Consistency, LogService } from "../../../src/gen/log/v1/log.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { startProxy } from "../rpc/peer/peer-net.js";
-import { settled } from "../storage/simulated.js";
-import { startServer } from "./plain-server.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { Consistency, LogService } from "../../../src/gen/log/v1/log.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { NodeConnection } from "../../../src/wire/node-connection.ts";
+import { startProxy } from "../rpc/peer/peer-net.ts";
+import { settled } from "../storage/simulated.ts";
+import { startServer } from "./plain-server.ts";
 
 const read = { offset: 0n, consistency: Consistency.LOCAL };
 const terms = { kind: "read", timeoutMs: 20_000 } as const;

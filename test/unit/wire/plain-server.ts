@@ -3,8 +3,8 @@ import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { sendUnaryData, ServerUnaryCall } from "@grpc/grpc-js";
 import { onTestFinished } from "vitest";
 
-import { LogService } from "../../../src/gen/log/v1/log.js";
-import type { ConsumeRequest, ConsumeResponse } from "../../../src/gen/log/v1/log.js";
+import { LogService } from "../../../src/gen/log/v1/log.ts";
+import type { ConsumeRequest, ConsumeResponse } from "../../../src/gen/log/v1/log.ts";
 
 type Consume = ServerUnaryCall<ConsumeRequest, ConsumeResponse>;
 

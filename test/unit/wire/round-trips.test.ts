@@ -6,29 +6,29 @@ import type {
   CursorRequest,
   LogDescription,
   LogSettings,
-} from "../../../src/common/api/log-description.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import type { ErrorFields } from "../../../src/common/errors.js";
+} from "../../../src/common/api/log-description.ts";
+import { ProglogError } from "../../../src/common/errors.ts";
+import type { ErrorFields } from "../../../src/common/errors.ts";
 import {
   ChangeCursorRequest,
   Cursor,
   LogDescription as WireLog,
   PutLogRequest,
-} from "../../../src/gen/log/v1/log.js";
-import { produceErrorFrom, statusFrom } from "../../../src/rpc/server/grpc-errors.js";
+} from "../../../src/gen/log/v1/log.ts";
+import { produceErrorFrom, statusFrom } from "../../../src/rpc/server/grpc-errors.ts";
 import {
   cursorChangeFromWire,
   cursorChangeToWire,
   cursorFromWire,
   cursorToWire,
-} from "../../../src/wire/cursors/cursors.js";
-import { describedError, fromProduceError } from "../../../src/wire/described-error.js";
+} from "../../../src/wire/cursors/cursors.ts";
+import { describedError, fromProduceError } from "../../../src/wire/described-error.ts";
 import {
   logFromWire,
   logToWire,
   settingsFromWire,
   settingsToWire,
-} from "../../../src/wire/logs.js";
+} from "../../../src/wire/logs.ts";
 
 const fields: ErrorFields = {
   none: 0,

@@ -5,12 +5,12 @@ import type { AddressInfo } from "node:net";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { secretsFrom } from "../../../src/client/grpc/secrets.js";
-import { systemClock } from "../../../src/common/system.js";
-import { credentialsWith } from "../../../src/wire/credentials.js";
-import { NodeConnection } from "../../../src/wire/node-connection.js";
-import { TestAuthority } from "../../support/security/certificates.js";
-import { manualClock } from "../storage/simulated.js";
+import { secretsFrom } from "../../../src/client/grpc/secrets.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { credentialsWith } from "../../../src/wire/credentials.ts";
+import { NodeConnection } from "../../../src/wire/node-connection.ts";
+import { TestAuthority } from "../../support/security/certificates.ts";
+import { manualClock } from "../storage/simulated.ts";
 
 const timers = manualClock();
 const clock = { ...systemClock, setTimer: timers.setTimer.bind(timers) };

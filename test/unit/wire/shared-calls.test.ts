@@ -4,13 +4,13 @@ import { EventEmitter } from "node:events";
 import { Metadata, status } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import { AnswerKind, CallsResponse, ProduceError } from "../../../src/gen/log/v1/log.js";
-import { produceErrorFrom } from "../../../src/rpc/server/grpc-errors.js";
-import { CallStream, streamIdleMs } from "../../../src/wire/call-stream.js";
-import { busyMark, decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.js";
-import { SharedCalls } from "../../../src/wire/shared-calls.js";
-import { ManualClock, turns } from "../client/manual-clock.js";
+import { ProglogError } from "../../../src/common/errors.ts";
+import { AnswerKind, CallsResponse, ProduceError } from "../../../src/gen/log/v1/log.ts";
+import { produceErrorFrom } from "../../../src/rpc/server/grpc-errors.ts";
+import { CallStream, streamIdleMs } from "../../../src/wire/call-stream.ts";
+import { busyMark, decodeCalls, encodeAnswer, noBytes } from "../../../src/wire/calls-codec.ts";
+import { SharedCalls } from "../../../src/wire/shared-calls.ts";
+import { ManualClock, turns } from "../client/manual-clock.ts";
 
 /** Makes calls until the caller opens a stream, which the node hasn't accepted yet. */
 async function start(isDirect = false) {

@@ -7,12 +7,12 @@ import { inspect } from "node:util";
 
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { chained, savedIn, TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { dialTls, say, startPort } from "./echo-port.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { chained, savedIn, TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { dialTls, say, startPort } from "./echo-port.ts";
 
 let authority: TestAuthority;
 let other: TestAuthority;

@@ -8,14 +8,14 @@ import type { ConnectionOptions, TLSSocket } from "node:tls";
 
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { secure } from "../../../src/wire/handshake.js";
-import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
-import { freePort } from "../../support/cluster/ports.js";
-import { savedIn, TestAuthority } from "../../support/security/certificates.js";
-import type { TlsParts } from "../../support/security/certificates.js";
-import { ManualClock } from "../client/manual-clock.js";
-import { dial, dialTls, ended, say, startPort } from "./echo-port.js";
+import { systemClock } from "../../../src/common/system.ts";
+import { secure } from "../../../src/wire/handshake.ts";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.ts";
+import { freePort } from "../../support/cluster/ports.ts";
+import { savedIn, TestAuthority } from "../../support/security/certificates.ts";
+import type { TlsParts } from "../../support/security/certificates.ts";
+import { ManualClock } from "../client/manual-clock.ts";
+import { dial, dialTls, ended, say, startPort } from "./echo-port.ts";
 
 let authority: TestAuthority;
 let node: TlsParts;

@@ -3,13 +3,13 @@ import { setTimeout as pause } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { Client } from "../../../../src/index.js";
-import { mebibyte, times } from "../../loads/bulk.js";
-import { fill, startNodes } from "./nodes.js";
-import type { Batch, Nodes } from "./nodes.js";
-import { forEachSize } from "./trial.js";
-import type { Figure, Trial } from "./trial.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { Client } from "../../../../src/index.ts";
+import { mebibyte, times } from "../../loads/bulk.ts";
+import { fill, startNodes } from "./nodes.ts";
+import type { Batch, Nodes } from "./nodes.ts";
+import { forEachSize } from "./trial.ts";
+import type { Figure, Trial } from "./trial.ts";
 
 const table = { name: "`table()`, memory ÷ that without replaced values", aim: { most: 1.5 } };
 const buffered = { name: "appends that wait in 50 logs ÷ `bufferedBytesMax`", aim: { most: 1.1 } };

@@ -1,13 +1,13 @@
 /** The gain of `--compress` on disk, and its cost for readers and writers. */
 import { randomInt, randomUUID } from "node:crypto";
 
-import { encodeRecords, recordPosition } from "../../../../src/common/record.js";
-import { median, until } from "../../../../test/support/cluster/poll.js";
-import { times } from "../../loads/bulk.js";
-import { batchesOf, filesIn, fill, restart, startNodes, untilIdle, untilZero } from "./nodes.js";
-import type { Batch, Nodes } from "./nodes.js";
-import { forEachSize, spaced } from "./trial.js";
-import type { Figure, Trial } from "./trial.js";
+import { encodeRecords, recordPosition } from "../../../../src/common/record.ts";
+import { median, until } from "../../../../test/support/cluster/poll.ts";
+import { times } from "../../loads/bulk.ts";
+import { batchesOf, filesIn, fill, restart, startNodes, untilIdle, untilZero } from "./nodes.ts";
+import type { Batch, Nodes } from "./nodes.ts";
+import { forEachSize, spaced } from "./trial.ts";
+import type { Figure, Trial } from "./trial.ts";
 
 const disk = { name: "`--compress`, JSON events of 600 B on disk ÷ plain", aim: { most: 1 / 3 } };
 const reading = { name: "`--compress`, rate of reading old records ÷ plain", aim: { least: 0.35 } };

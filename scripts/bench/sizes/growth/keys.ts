@@ -1,13 +1,13 @@
 /** The reads of a node that finds keys in one large log, or keeps the indexes of many logs. */
-import { encodeRecords } from "../../../../src/common/record.js";
-import { ask } from "../../../../test/support/cluster/http-client.js";
-import { until } from "../../../../test/support/cluster/poll.js";
-import { inParallel, times } from "../../loads/bulk.js";
-import { batchesOf, filesIn, fill, patience, startNodes } from "./nodes.js";
-import { trafficOf, untilIdle, untilZero } from "./nodes.js";
-import type { Nodes } from "./nodes.js";
-import { forEachSize, spaced } from "./trial.js";
-import type { Figure, Trial } from "./trial.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { ask } from "../../../../test/support/cluster/http-client.ts";
+import { until } from "../../../../test/support/cluster/poll.ts";
+import { inParallel, times } from "../../loads/bulk.ts";
+import { batchesOf, filesIn, fill, patience, startNodes } from "./nodes.ts";
+import { trafficOf, untilIdle, untilZero } from "./nodes.ts";
+import type { Nodes } from "./nodes.ts";
+import { forEachSize, spaced } from "./trial.ts";
+import type { Figure, Trial } from "./trial.ts";
 
 const last = { name: "`last()` of a busy key, KiB read", aim: { most: 64 } };
 const lastTen = { name: "`last=10` of a busy key, KiB read", aim: { most: 64 } };

@@ -6,16 +6,16 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
-import { LogClient } from "../../../../src/gen/log/v1/log.js";
-import { Client } from "../../../../src/index.js";
-import { produceBatchMethod, separate } from "../../../../src/wire/log-codec.js";
-import { channelOptions } from "../../../../src/wire/managed-channel.js";
-import { startKafkaCluster } from "../../../../test/e2e/kafka/kafka-cluster.js";
-import type { ClusterOptions, NodeProcess } from "../../../../test/support/cluster/harness.js";
-import { ask } from "../../../../test/support/cluster/http-client.js";
-import { until } from "../../../../test/support/cluster/poll.js";
-import { rpcSecrets } from "../../../../test/support/cluster/secrets.js";
-import { nodeFlags } from "../../points/stage.js";
+import { LogClient } from "../../../../src/gen/log/v1/log.ts";
+import { Client } from "../../../../src/index.ts";
+import { produceBatchMethod, separate } from "../../../../src/wire/log-codec.ts";
+import { channelOptions } from "../../../../src/wire/managed-channel.ts";
+import { startKafkaCluster } from "../../../../test/e2e/kafka/kafka-cluster.ts";
+import type { ClusterOptions, NodeProcess } from "../../../../test/support/cluster/harness.ts";
+import { ask } from "../../../../test/support/cluster/http-client.ts";
+import { until } from "../../../../test/support/cluster/poll.ts";
+import { rpcSecrets } from "../../../../test/support/cluster/secrets.ts";
+import { nodeFlags } from "../../points/stage.ts";
 
 /** Long enough to index or compress 50 million records. */
 export const patience = { timeoutMs: 30 * 60_000, everyMs: 500 };

@@ -2,13 +2,13 @@
  * The node's processor time for a page of 100 records in a large log, divided by that in a small
  * one. A client asks for pages of both logs in turn, each at another place.
  */
-import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { times } from "../../loads/bulk.js";
-import { processorClock } from "../../paired/processor-clock.js";
-import { batchesOf, fill, startNodes, untilIdle, untilZero } from "./nodes.js";
-import type { Nodes } from "./nodes.js";
-import type { Figure, Row, Trial } from "./trial.js";
+import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { times } from "../../loads/bulk.ts";
+import { processorClock } from "../../paired/processor-clock.ts";
+import { batchesOf, fill, startNodes, untilIdle, untilZero } from "./nodes.ts";
+import type { Nodes } from "./nodes.ts";
+import type { Figure, Row, Trial } from "./trial.ts";
 
 const [few, many] = [1000, 1_000_000];
 const limit = 100;

@@ -1,12 +1,12 @@
 /** The writes of a node that stores a large log, and its reads to find a time in it. */
-import { encodeRecords } from "../../../../src/common/record.js";
-import { kafkaAddrOf, kafkaJs } from "../../../../test/e2e/kafka/kafka-cluster.js";
-import { until } from "../../../../test/support/cluster/poll.js";
-import { mebibyte, times } from "../../loads/bulk.js";
-import { batchesOf, fill, patience, restart, startNodes, trafficOf, untilIdle } from "./nodes.js";
-import type { Nodes } from "./nodes.js";
-import { forEachSize } from "./trial.js";
-import type { Figure, Trial } from "./trial.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { kafkaAddrOf, kafkaJs } from "../../../../test/e2e/kafka/kafka-cluster.ts";
+import { until } from "../../../../test/support/cluster/poll.ts";
+import { mebibyte, times } from "../../loads/bulk.ts";
+import { batchesOf, fill, patience, restart, startNodes, trafficOf, untilIdle } from "./nodes.ts";
+import type { Nodes } from "./nodes.ts";
+import { forEachSize } from "./trial.ts";
+import type { Figure, Trial } from "./trial.ts";
 
 const written = { name: "bytes written for each byte appended", aim: { most: 2.15 } };
 const search = { name: "Kafka's first search by time, segments read", aim: { most: 2 } };

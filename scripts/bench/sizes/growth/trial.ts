@@ -1,5 +1,5 @@
 /** The parts of `--growth`: rows with their aims, and the trials that measure them. */
-import type { BenchOptions } from "../../options.js";
+import type { BenchOptions } from "../../options.ts";
 
 export interface Row {
   /** Ends with the unit of the figure. */

@@ -4,16 +4,16 @@
  */
 import { inspect } from "node:util";
 
-import { markdownTable } from "../../markdown-table.js";
-import type { BenchOptions } from "../../options.js";
-import { clientTrials } from "./client-memory.js";
-import { compressionTrials } from "./compression.js";
-import { keyTrials } from "./keys.js";
-import { pageTrial } from "./pages.js";
-import { plainLogTrial } from "./plain-log.js";
-import { segmentTrial } from "./segments.js";
-import { spaced } from "./trial.js";
-import type { Figure, Row } from "./trial.js";
+import { markdownTable } from "../../markdown-table.ts";
+import type { BenchOptions } from "../../options.ts";
+import { clientTrials } from "./client-memory.ts";
+import { compressionTrials } from "./compression.ts";
+import { keyTrials } from "./keys.ts";
+import { pageTrial } from "./pages.ts";
+import { plainLogTrial } from "./plain-log.ts";
+import { segmentTrial } from "./segments.ts";
+import { spaced } from "./trial.ts";
+import type { Figure, Row } from "./trial.ts";
 
 const growthTrials = [
   ...keyTrials,

@@ -21,11 +21,11 @@ import {
 import type { MakeDirectoryOptions } from "node:fs";
 import { join, resolve } from "node:path";
 
-import { intendedOwnerOf, missingPaths, transferOwnership } from "../../../agent/file-ownership.js";
-import type { Random } from "../../../common/random.js";
-import type { TlsSources } from "../../../wire/tls/tls-files.js";
-import { shortHost } from "./certificate-names.js";
-import type { CertificateRequest } from "./certificate-names.js";
+import { intendedOwnerOf, missingPaths, transferOwnership } from "../../../agent/file-ownership.ts";
+import type { Random } from "../../../common/random.ts";
+import type { TlsSources } from "../../../wire/tls/tls-files.ts";
+import { shortHost } from "./certificate-names.ts";
+import type { CertificateRequest } from "./certificate-names.ts";
 import {
   authorityMsMin,
   authorityName,
@@ -34,7 +34,7 @@ import {
   makeAuthority,
   makeKey,
   makeSigned,
-} from "./certificate.js";
+} from "./certificate.ts";
 
 /** Paths of a certificate, of its key, and of the authority. */
 export interface CertificatePaths extends TlsSources {

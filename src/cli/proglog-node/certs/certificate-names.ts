@@ -6,9 +6,9 @@
  */
 import { isIPv4, isIPv6 } from "node:net";
 
-import { UsageError } from "../../../common/usage-error.js";
-import { nodeDnsName } from "../../../common/caller.js";
-import { formatValue } from "../../../common/format-value.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import { nodeDnsName } from "../../../common/caller.ts";
+import { formatValue } from "../../../common/format-value.ts";
 
 /** A certificate to make. */
 export interface CertificateRequest {

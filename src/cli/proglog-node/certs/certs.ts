@@ -5,19 +5,19 @@
 import type { X509Certificate } from "node:crypto";
 import { isIPv6 } from "node:net";
 
-import { withDefaults } from "../../../agent/options/option-kinds.js";
-import type { OptionRows } from "../../../agent/options/option-kinds.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { systemRandom } from "../../../common/system.js";
-import { exitCodes } from "../../process-context.js";
-import type { ProcessContext } from "../../process-context.js";
-import { tableLines } from "../../proglog/table.js";
-import { quoted } from "../../shell-quoting.js";
-import { readFlags } from "../node-flags.js";
-import type { SplitArguments } from "../node-flags.js";
-import type { CertificatePaths, Issued, Written } from "./certificate-files.js";
-import { clientRequest, nodeRequest } from "./certificate-names.js";
-import type { CertificateRequest } from "./certificate-names.js";
+import { withDefaults } from "../../../agent/options/option-kinds.ts";
+import type { OptionRows } from "../../../agent/options/option-kinds.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { systemRandom } from "../../../common/system.ts";
+import { exitCodes } from "../../process-context.ts";
+import type { ProcessContext } from "../../process-context.ts";
+import { tableLines } from "../../proglog/table.ts";
+import { quoted } from "../../shell-quoting.ts";
+import { readFlags } from "../node-flags.ts";
+import type { SplitArguments } from "../node-flags.ts";
+import type { CertificatePaths, Issued, Written } from "./certificate-files.ts";
+import { clientRequest, nodeRequest } from "./certificate-names.ts";
+import type { CertificateRequest } from "./certificate-names.ts";
 
 /** The command's flags. */
 export const certsTable = {
@@ -56,7 +56,7 @@ export async function runCerts(
   { directory, request }: CertsOptions,
   { clock, print }: ProcessContext,
 ): Promise<number> {
-  const { issue, makeDirectory } = await import("./certificate-files.js");
+  const { issue, makeDirectory } = await import("./certificate-files.ts");
   // Missing parent directories aren't created. Otherwise, a typo in the path would lead to a
   // second authority.
   makeDirectory(directory);

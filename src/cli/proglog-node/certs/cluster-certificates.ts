@@ -4,13 +4,13 @@
  */
 import { join, resolve } from "node:path";
 
-import { sleep } from "../../../common/clock.js";
-import type { Clock } from "../../../common/clock.js";
-import { systemRandom } from "../../../common/system.js";
-import type { ProcessContext } from "../../process-context.js";
-import { messageOf } from "../../usage.js";
-import type { CertificatePaths } from "./certificate-files.js";
-import { clientRequest, nodeRequest } from "./certificate-names.js";
+import { sleep } from "../../../common/clock.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { systemRandom } from "../../../common/system.ts";
+import type { ProcessContext } from "../../process-context.ts";
+import { messageOf } from "../../usage.ts";
+import type { CertificatePaths } from "./certificate-files.ts";
+import { clientRequest, nodeRequest } from "./certificate-names.ts";
 
 /** Absolute paths, because people copy commands that contain them. */
 export interface ClusterCertificates {
@@ -34,7 +34,7 @@ export async function ensureCertificates(
   dataDir: string,
   clock: Pick<Clock, "wallNow">,
 ): Promise<ClusterCertificates> {
-  const { issueIfDue, makeDirectory, pathsIn } = await import("./certificate-files.js");
+  const { issueIfDue, makeDirectory, pathsIn } = await import("./certificate-files.ts");
   const directory = resolve(join(dataDir, "certs"));
   makeDirectory(directory, { recursive: true, mode: 0o700 });
   const location = {

@@ -5,22 +5,22 @@
 import { createReadStream } from "node:fs";
 import { addAbortSignal } from "node:stream";
 
-import { parseSettings, unreadable } from "../../../agent/options/settings-file.js";
-import type { SettingsFile } from "../../../agent/options/settings-file.js";
-import type { Dialect } from "../../../agent/options/yaml-pitfalls.js";
-import { applySpec } from "../../../client/core/apply/apply.js";
-import type { ApplyOptions, ClusterSpec, SpecChange } from "../../../client/core/apply/spec.js";
-import type { Supervisor } from "../../../client/core/apply/writes.js";
-import { hasCode } from "../../../client/core/errors.js";
-import { partsOf } from "../../../client/core/log-base.js";
-import { onAbort } from "../../../common/abort.js";
-import type { Timer } from "../../../common/clock.js";
-import { decodeText } from "../../../common/text/decode.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { counted } from "../../../service/explain/types.js";
-import type { Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { withUnit } from "./with-unit.js";
+import { parseSettings, unreadable } from "../../../agent/options/settings-file.ts";
+import type { SettingsFile } from "../../../agent/options/settings-file.ts";
+import type { Dialect } from "../../../agent/options/yaml-pitfalls.ts";
+import { applySpec } from "../../../client/core/apply/apply.ts";
+import type { ApplyOptions, ClusterSpec, SpecChange } from "../../../client/core/apply/spec.ts";
+import type { Supervisor } from "../../../client/core/apply/writes.ts";
+import { hasCode } from "../../../client/core/errors.ts";
+import { partsOf } from "../../../client/core/log-base.ts";
+import { onAbort } from "../../../common/abort.ts";
+import type { Timer } from "../../../common/clock.ts";
+import { decodeText } from "../../../common/text/decode.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { counted } from "../../../service/explain/types.ts";
+import type { Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { withUnit } from "./with-unit.ts";
 
 /** The largest file that `apply` reads. */
 export const mebibytesMax = 64;

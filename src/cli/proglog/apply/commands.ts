@@ -3,9 +3,9 @@
  *
  * Their code is loaded only when they run, because it needs the parser for YAML.
  */
-import { UsageError } from "../../../common/usage-error.js";
-import type { ProglogCommand } from "../command.js";
-import { isOn, textOf } from "../flags.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { ProglogCommand } from "../command.ts";
+import { isOn, textOf } from "../flags.ts";
 
 export const applyCommand: ProglogCommand = {
   usage: "apply [file]",
@@ -35,7 +35,7 @@ export const applyCommand: ProglogCommand = {
       prune: isOn(split, "prune"),
     };
     const plan = { path, options, isJson: isOn(split, "json") };
-    return async (session) => (await import("./apply-file.js")).applyFile(plan, session);
+    return async (session) => (await import("./apply-file.ts")).applyFile(plan, session);
   },
 };
 
@@ -45,5 +45,5 @@ export const describeCommand: ProglogCommand = {
   examples: [["proglog describe > logs.yaml", "all logs, queues and schedules"]],
   addFlags: (yargs) => yargs.option("json", { boolean: true, describe: "Print JSON, not YAML" }),
   plan: (split) => async (session) =>
-    (await import("./describe.js")).describe(session, isOn(split, "json")),
+    (await import("./describe.ts")).describe(session, isOn(split, "json")),
 };

@@ -5,26 +5,26 @@
  */
 import { Document, visit } from "yaml";
 
-import { byLog, ClusterReader } from "../../../client/core/apply/cluster-reader.js";
-import { conflictsOf } from "../../../client/core/apply/conflicts.js";
+import { byLog, ClusterReader } from "../../../client/core/apply/cluster-reader.ts";
+import { conflictsOf } from "../../../client/core/apply/conflicts.ts";
 import {
   logDefaults,
   logDifference,
   queueDifference,
-} from "../../../client/core/apply/differences.js";
-import { readSpec } from "../../../client/core/apply/read-spec.js";
-import { scheduleFields } from "../../../client/core/apply/schedule-fields.js";
-import type { SpecChange } from "../../../client/core/apply/spec.js";
-import { hasCode } from "../../../client/core/errors.js";
-import { partsOf } from "../../../client/core/log-base.js";
-import { topicOf } from "../../../common/api/log-description.js";
-import { settingNames } from "../../../common/api/log-settings.js";
-import { optionalQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.js";
-import { mapConcurrent } from "../../../common/map-concurrent.js";
-import type { Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { mebibytesMax } from "./apply-file.js";
-import { withUnit } from "./with-unit.js";
+} from "../../../client/core/apply/differences.ts";
+import { readSpec } from "../../../client/core/apply/read-spec.ts";
+import { scheduleFields } from "../../../client/core/apply/schedule-fields.ts";
+import type { SpecChange } from "../../../client/core/apply/spec.ts";
+import { hasCode } from "../../../client/core/errors.ts";
+import { partsOf } from "../../../client/core/log-base.ts";
+import { topicOf } from "../../../common/api/log-description.ts";
+import { settingNames } from "../../../common/api/log-settings.ts";
+import { optionalQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.ts";
+import { mapConcurrent } from "../../../common/map-concurrent.ts";
+import type { Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { mebibytesMax } from "./apply-file.ts";
+import { withUnit } from "./with-unit.ts";
 
 type Entries = (readonly [string, unknown])[];
 

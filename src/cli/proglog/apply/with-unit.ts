@@ -2,9 +2,9 @@
  * Writes the times and sizes of a description as people do: `7d` and `10GiB`.
  * `apply` reads them back as exactly the same numbers.
  */
-import { formatBytes } from "../../../agent/options/option-kinds.js";
-import { unitOf } from "../../../client/core/apply/spec.js";
-import { formatDuration } from "../../../common/text/duration.js";
+import { formatBytes } from "../../../agent/options/option-kinds.ts";
+import { unitOf } from "../../../client/core/apply/spec.ts";
+import { formatDuration } from "../../../common/text/duration.ts";
 
 /** Returns the value of any other field as it is. */
 export function withUnit(field: string, value: unknown): unknown {

@@ -7,14 +7,14 @@ import { addAbortSignal } from "node:stream";
 
 import type { Options } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import type { BackupSink } from "../../../storage/backup-file.js";
-import { bucketFlags } from "../bucket/bucket-flags.js";
-import { isBucketAddress } from "../bucket/bucket-options.js";
-import type { Session, ProglogCommand } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { progressLine } from "./backup-progress.js";
-import type { BackupContext } from "./backup.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { BackupSink } from "../../../storage/backup-file.ts";
+import { bucketFlags } from "../bucket/bucket-flags.ts";
+import { isBucketAddress } from "../bucket/bucket-options.ts";
+import type { Session, ProglogCommand } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { progressLine } from "./backup-progress.ts";
+import type { BackupContext } from "./backup.ts";
 
 const text = { string: true, nargs: 1 } as const;
 
@@ -58,7 +58,7 @@ export const backupCommand: ProglogCommand = {
   ],
   addFlags: (yargs) => yargs.options(backupFlags),
   plan: (split) => async (session) => {
-    const { backup, backupOptions } = await import("./backup.js");
+    const { backup, backupOptions } = await import("./backup.ts");
     const { servers, secrets, discovery, timeoutMs } = session;
     const options = { ...backupOptions(split, servers), secrets, discovery, timeoutMs };
     const output = {
@@ -83,13 +83,13 @@ export const restoreCommand: ProglogCommand = {
   ],
   addFlags: (yargs) => yargs.options(restoreFlags),
   plan: (split) => async (session) => {
-    const { restore, restoreOptions } = await import("./restore.js");
+    const { restore, restoreOptions } = await import("./restore.ts");
     const { hostname } = session.context;
     const openInput = (): AsyncIterable<Buffer> => inputOf(session);
     const options = restoreOptions(split);
     const context = { ...contextOf(session), hostname, openInput };
     if (isBucketAddress(options.file)) {
-      const { bucketRestoreOptions, restoreBucket } = await import("../bucket/restore-bucket.js");
+      const { bucketRestoreOptions, restoreBucket } = await import("../bucket/restore-bucket.ts");
       const all = bucketRestoreOptions(options, split, session.context);
       await restoreBucket(all, context, session.timeoutMs);
       return exitCodes.done;

@@ -9,15 +9,15 @@ import { readlinkSync, realpathSync, statSync } from "node:fs";
 import type { Stats } from "node:fs";
 import { basename, dirname, isAbsolute, join, sep } from "node:path";
 
-import { UsageError } from "../../../common/usage-error.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Random } from "../../../common/random.js";
-import { fileSink, looksLikeBackup, takenMsOf } from "../../../storage/backup-file.js";
-import type { BackupSink } from "../../../storage/backup-file.js";
-import { DiskError, syncFile } from "../../../storage/disk/disk.js";
-import type { Disk, DiskFault, DiskFile } from "../../../storage/disk/disk.js";
-import { NodeDisk } from "../../../storage/disk/node-disk.js";
-import { tempNameOf } from "./temp-files.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Random } from "../../../common/random.ts";
+import { fileSink, looksLikeBackup, takenMsOf } from "../../../storage/backup-file.ts";
+import type { BackupSink } from "../../../storage/backup-file.ts";
+import { DiskError, syncFile } from "../../../storage/disk/disk.ts";
+import type { Disk, DiskFault, DiskFile } from "../../../storage/disk/disk.ts";
+import { NodeDisk } from "../../../storage/disk/node-disk.ts";
+import { tempNameOf } from "./temp-files.ts";
 
 export interface BackupLocation<Directory extends Disk = Disk> {
   readonly disk: Directory;

@@ -2,9 +2,9 @@
  * Shows the progress of a backup or restore in one line on the terminal.
  * It never writes to standard output, which is for the result.
  */
-import { formatBytes } from "../../../agent/options/option-kinds.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import type { ProglogContext } from "../process-context.js";
+import { formatBytes } from "../../../agent/options/option-kinds.ts";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import type { ProglogContext } from "../process-context.ts";
 
 const everyMs = 200;
 const stallMs = 10_000;

@@ -7,30 +7,30 @@
  *
  * Invariant: a backup starts again only if nothing of it has gone into a pipe.
  */
-import { parseInteger } from "../../../agent/options/option-kinds.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { hasCode } from "../../../client/core/errors.js";
-import { backOffBeforeRetry } from "../../../client/core/retries.js";
-import { secretsFrom } from "../../../client/grpc/secrets.js";
-import type { SecretOptions } from "../../../client/grpc/secrets.js";
-import type { Clock } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Random } from "../../../common/random.js";
-import { counted } from "../../../service/explain/types.js";
-import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
-import { BackupWriter } from "../../../storage/backup-file.js";
-import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
-import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
-import { isRefusal } from "../../../wire/call-errors.js";
-import { credentialsWith } from "../../../wire/credentials.js";
-import { textOf } from "../flags.js";
-import { gatewayHint } from "../gateway-hint.js";
-import { fileOf, keepBackup, locationOf, pipeName, withDiskErrors } from "./backup-location.js";
-import { BackupProgress, roundBytes } from "./backup-progress.js";
-import { SourceError, copyCluster } from "./cluster-source.js";
-import { copyLog } from "./log-copy.js";
-import { LogSource } from "./log-source.js";
-import { removeAbandonedTempFiles } from "./temp-files.js";
+import { parseInteger } from "../../../agent/options/option-kinds.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { hasCode } from "../../../client/core/errors.ts";
+import { backOffBeforeRetry } from "../../../client/core/retries.ts";
+import { secretsFrom } from "../../../client/grpc/secrets.ts";
+import type { SecretOptions } from "../../../client/grpc/secrets.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Random } from "../../../common/random.ts";
+import { counted } from "../../../service/explain/types.ts";
+import type { ClusterCounts } from "../../../service/logs/cluster-backups.ts";
+import { BackupWriter } from "../../../storage/backup-file.ts";
+import type { BackupSink, BackupSummary } from "../../../storage/backup-file.ts";
+import { isTrimmedError } from "../../../storage/commit-log/trimmed.ts";
+import { isRefusal } from "../../../wire/call-errors.ts";
+import { credentialsWith } from "../../../wire/credentials.ts";
+import { textOf } from "../flags.ts";
+import { gatewayHint } from "../gateway-hint.ts";
+import { fileOf, keepBackup, locationOf, pipeName, withDiskErrors } from "./backup-location.ts";
+import { BackupProgress, roundBytes } from "./backup-progress.ts";
+import { SourceError, copyCluster } from "./cluster-source.ts";
+import { copyLog } from "./log-copy.ts";
+import { LogSource } from "./log-source.ts";
+import { removeAbandonedTempFiles } from "./temp-files.ts";
 
 /** How often the copy of a log starts, if records are deleted that it is about to read. */
 const startsMax = 5;

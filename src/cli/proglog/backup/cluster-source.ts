@@ -3,20 +3,20 @@
  *
  * A backup is the state of one node at one moment, so another node can't continue it.
  */
-import { unlessAborted } from "../../../common/abort.js";
-import { ProglogError } from "../../../common/errors.js";
-import { ClusterServiceService } from "../../../gen/cluster/v1/cluster.js";
-import type { BackupResponse } from "../../../gen/cluster/v1/cluster.js";
-import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
-import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
-import { BackupReader } from "../../../storage/backup-file.js";
-import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
-import { allSegments, formatVersionMax } from "../../../storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../../storage/damage.js";
-import { fromServiceError } from "../../../wire/call-errors.js";
-import { wideWindowBytes } from "../../../wire/managed-channel.js";
-import { NodeConnection } from "../../../wire/node-connection.js";
-import type { ConnectionParts } from "../../../wire/node-connection.js";
+import { unlessAborted } from "../../../common/abort.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { ClusterServiceService } from "../../../gen/cluster/v1/cluster.ts";
+import type { BackupResponse } from "../../../gen/cluster/v1/cluster.ts";
+import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.ts";
+import type { ClusterCounts } from "../../../service/logs/cluster-backups.ts";
+import { BackupReader } from "../../../storage/backup-file.ts";
+import type { BackupSink, BackupSummary } from "../../../storage/backup-file.ts";
+import { allSegments, formatVersionMax } from "../../../storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../../storage/damage.ts";
+import { fromServiceError } from "../../../wire/call-errors.ts";
+import { wideWindowBytes } from "../../../wire/managed-channel.ts";
+import { NodeConnection } from "../../../wire/node-connection.ts";
+import type { ConnectionParts } from "../../../wire/node-connection.ts";
 
 /** How long a node may send nothing. It saves a checkpoint before it sends the first bytes. */
 const silenceMsMax = 120_000;

@@ -7,12 +7,12 @@
  * - If the copy has a key's record, it doesn't miss the key's tombstone. Otherwise a deleted key
  *   would come back.
  */
-import { hasCode } from "../../../client/core/errors.js";
-import { removalDefaults } from "../../../common/api/cleaning/removal.js";
-import type { Clock } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { BackupWriter } from "../../../storage/backup-file.js";
-import type { DescribedLog, LogSource } from "./log-source.js";
+import { hasCode } from "../../../client/core/errors.ts";
+import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { BackupWriter } from "../../../storage/backup-file.ts";
+import type { DescribedLog, LogSource } from "./log-source.ts";
 
 /** How often a copy goes on to a later end. Each round is usually far shorter than the last. */
 const roundsMax = 100;

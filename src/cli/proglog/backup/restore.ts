@@ -8,23 +8,23 @@
 import { rmdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 
-import { missingPaths, preservingOwner } from "../../../agent/file-ownership.js";
-import { restore as restoreInto } from "../../../restore/restore.js";
-import type { Restored, RestoreParts } from "../../../restore/restore.js";
-import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
-import type { NodeOptions } from "../../../agent/options/options.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
-import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
-import type { Checkpoint, DefaultRetention } from "../../../storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../storage/checkpoint/leveldb-checkpoint.js";
-import { NodeDisk } from "../../../storage/disk/node-disk.js";
-import { quoted } from "../../shell-quoting.js";
-import { isOn, textOf } from "../flags.js";
-import { fileOf, openBackup, pipeName, withDiskErrors } from "./backup-location.js";
-import { BackupProgress } from "./backup-progress.js";
-import { countsText } from "./backup.js";
-import type { BackupContext } from "./backup.js";
+import { missingPaths, preservingOwner } from "../../../agent/file-ownership.ts";
+import { restore as restoreInto } from "../../../restore/restore.ts";
+import type { Restored, RestoreParts } from "../../../restore/restore.ts";
+import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.ts";
+import type { NodeOptions } from "../../../agent/options/options.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.ts";
+import { BackupReader, chunksOf } from "../../../storage/backup-file.ts";
+import type { Checkpoint, DefaultRetention } from "../../../storage/checkpoint/checkpoint.ts";
+import { LevelDbCheckpointStore } from "../../../storage/checkpoint/leveldb-checkpoint.ts";
+import { NodeDisk } from "../../../storage/disk/node-disk.ts";
+import { quoted } from "../../shell-quoting.ts";
+import { isOn, textOf } from "../flags.ts";
+import { fileOf, openBackup, pipeName, withDiskErrors } from "./backup-location.ts";
+import { BackupProgress } from "./backup-progress.ts";
+import { countsText } from "./backup.ts";
+import type { BackupContext } from "./backup.ts";
 
 const optionKeys = [
   "dataDir",

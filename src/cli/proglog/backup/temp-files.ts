@@ -9,9 +9,9 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 
-import type { Clock } from "../../../common/clock.js";
-import type { Random } from "../../../common/random.js";
-import type { NodeDisk } from "../../../storage/disk/node-disk.js";
+import type { Clock } from "../../../common/clock.ts";
+import type { Random } from "../../../common/random.ts";
+import type { NodeDisk } from "../../../storage/disk/node-disk.ts";
 
 /** The part of a name that a temporary file keeps. The rest leaves room for the suffix. */
 const stemBytesMax = 100;

@@ -4,10 +4,10 @@
  */
 import type { Options } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import type { ProglogCommand } from "../command.js";
-import { isOn, textFlag } from "../flags.js";
-import { bucketOptions } from "./bucket-options.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { ProglogCommand } from "../command.ts";
+import { isOn, textFlag } from "../flags.ts";
+import { bucketOptions } from "./bucket-options.ts";
 
 export const bucketFlags = {
   cluster: { ...textFlag, describe: "Id of a cluster in the bucket" },
@@ -43,11 +43,11 @@ export const bucketCommand: ProglogCommand = {
       throw new UsageError("--force is only for bucket forget.");
     }
     if (action === "base" || action === "expire") {
-      const { runLeaderTask } = await import("./leader-tasks.js");
+      const { runLeaderTask } = await import("./leader-tasks.ts");
       return runLeaderTask(action, split, session);
     }
     const options = bucketOptions(split, session.context.env);
-    const { runBucket } = await import("./bucket.js");
+    const { runBucket } = await import("./bucket.ts");
     return runBucket(options, session);
   },
 };

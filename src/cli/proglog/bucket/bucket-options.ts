@@ -2,11 +2,11 @@
  * Reads where a bucket is, and what `proglog bucket` should do, from the command line and the
  * environment.
  */
-import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
-import { UsageError } from "../../../common/usage-error.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import { integerOf, isOn, textOf, textsOf } from "../flags.js";
-import type { ProglogContext } from "../process-context.js";
+import type { BucketLocation } from "../../../agent/bucket/open-bucket.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import { integerOf, isOn, textOf, textsOf } from "../flags.ts";
+import type { ProglogContext } from "../process-context.ts";
 
 export interface BucketOptions {
   readonly action: "list" | "check" | "forget";

@@ -4,28 +4,28 @@
  */
 import { createInterface } from "node:readline";
 
-import { openBucket } from "../../../agent/bucket/open-bucket.js";
-import { chooseCluster, clustersIn } from "../../../restore/bucket/backup-catalog.js";
-import { timeText } from "../../../restore/bucket/backup-catalog.js";
-import { BucketCalls } from "../../../restore/bucket/bucket-calls.js";
-import { checkBucket, noBackup } from "../../../restore/bucket/check-bucket.js";
-import type { BucketCheck } from "../../../restore/bucket/check-bucket.js";
+import { openBucket } from "../../../agent/bucket/open-bucket.ts";
+import { chooseCluster, clustersIn } from "../../../restore/bucket/backup-catalog.ts";
+import { timeText } from "../../../restore/bucket/backup-catalog.ts";
+import { BucketCalls } from "../../../restore/bucket/bucket-calls.ts";
+import { checkBucket, noBackup } from "../../../restore/bucket/check-bucket.ts";
+import type { BucketCheck } from "../../../restore/bucket/check-bucket.ts";
 import {
   clustersSharingSegment,
   describeCluster,
-} from "../../../restore/bucket/describe-cluster.js";
-import type { ClusterDescription } from "../../../restore/bucket/describe-cluster.js";
-import { forgetCluster } from "../../../restore/bucket/forget-cluster.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { forkText } from "../../../restore/bucket/forks.js";
-import { bucketLimits } from "../../../service/bucket/limits.js";
-import { counted } from "../../../service/explain/types.js";
-import type { Bucket } from "../../../storage/bucket/bucket.js";
-import { BackupProgress, progressLine, roundBytes } from "../backup/backup-progress.js";
-import type { Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { escapeLine } from "../queues/lines.js";
-import type { BucketOptions } from "./bucket-options.js";
+} from "../../../restore/bucket/describe-cluster.ts";
+import type { ClusterDescription } from "../../../restore/bucket/describe-cluster.ts";
+import { forgetCluster } from "../../../restore/bucket/forget-cluster.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { forkText } from "../../../restore/bucket/forks.ts";
+import { bucketLimits } from "../../../service/bucket/limits.ts";
+import { counted } from "../../../service/explain/types.ts";
+import type { Bucket } from "../../../storage/bucket/bucket.ts";
+import { BackupProgress, progressLine, roundBytes } from "../backup/backup-progress.ts";
+import type { Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { escapeLine } from "../queues/lines.ts";
+import type { BucketOptions } from "./bucket-options.ts";
 
 /** Even an idle cluster writes a base each day. */
 const aliveMs = bucketLimits.baseMs + 60 * 60_000;

@@ -4,38 +4,38 @@
  */
 import { resolve } from "node:path";
 
-import { openBucket } from "../../../agent/bucket/open-bucket.js";
-import type { BucketLocation } from "../../../agent/bucket/open-bucket.js";
-import { timeText } from "../../../restore/bucket/backup-catalog.js";
-import type { RestoreStep } from "../../../restore/bucket/replay-journal.js";
-import { chooseBackup, restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.js";
+import { openBucket } from "../../../agent/bucket/open-bucket.ts";
+import type { BucketLocation } from "../../../agent/bucket/open-bucket.ts";
+import { timeText } from "../../../restore/bucket/backup-catalog.ts";
+import type { RestoreStep } from "../../../restore/bucket/replay-journal.ts";
+import { chooseBackup, restoreFromBucket } from "../../../restore/bucket/restore-from-bucket.ts";
 import type {
   ChosenBackup,
   RestoredFromBucket,
-} from "../../../restore/bucket/restore-from-bucket.js";
-import type { Successors } from "../../../restore/bucket/successors.js";
-import { present } from "../../../common/assert.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { foreignMarkerText, forkText } from "../../../restore/bucket/forks.js";
-import { counted } from "../../../service/explain/types.js";
-import { countsOf } from "../../../service/logs/cluster-backups.js";
-import { defaultLogName } from "../../../state-machine/log-table.js";
-import { allSegments, isLocal } from "../../../storage/checkpoint/checkpoint.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import { quoted } from "../../shell-quoting.js";
-import { countsText } from "../backup/backup.js";
+} from "../../../restore/bucket/restore-from-bucket.ts";
+import type { Successors } from "../../../restore/bucket/successors.ts";
+import { present } from "../../../common/assert.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { foreignMarkerText, forkText } from "../../../restore/bucket/forks.ts";
+import { counted } from "../../../service/explain/types.ts";
+import { countsOf } from "../../../service/logs/cluster-backups.ts";
+import { defaultLogName } from "../../../state-machine/log-table.ts";
+import { allSegments, isLocal } from "../../../storage/checkpoint/checkpoint.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import { quoted } from "../../shell-quoting.ts";
+import { countsText } from "../backup/backup.ts";
 import {
   intoDirectory,
   replacementNote,
   retentionNote,
   settingsIn,
   startLine,
-} from "../backup/restore.js";
-import type { RestoreContext, RestoreOptions } from "../backup/restore.js";
-import { integerOf, textOf } from "../flags.js";
-import type { ProglogContext } from "../process-context.js";
-import { parseTime, timeForms } from "../time-flag.js";
-import { bucketLocationOf } from "./bucket-options.js";
+} from "../backup/restore.ts";
+import type { RestoreContext, RestoreOptions } from "../backup/restore.ts";
+import { integerOf, textOf } from "../flags.ts";
+import type { ProglogContext } from "../process-context.ts";
+import { parseTime, timeForms } from "../time-flag.ts";
+import { bucketLocationOf } from "./bucket-options.ts";
 
 const stepNames: Readonly<Record<RestoreStep, string>> = {
   base: "Restoring the base",

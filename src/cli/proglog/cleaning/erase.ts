@@ -7,22 +7,22 @@
  */
 import type { Argv } from "yargs";
 
-import { formatDuration } from "../../../common/text/duration.js";
-import { UsageError } from "../../../common/usage-error.js";
-import type { Calls } from "../../../client/core/calls.js";
-import { partitionOf } from "../../../common/api/log-description.js";
-import type { LogDescription } from "../../../common/api/log-description.js";
-import { removalDefaults } from "../../../common/api/cleaning/removal.js";
-import type { Erasure } from "../../../common/api/cleaning/removal.js";
-import { sleep } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, Session } from "../command.js";
-import { errorLineOf } from "../error-line.js";
-import { exitCodes } from "../exit-codes.js";
-import { isOn, logFlag, textOf } from "../flags.js";
-import { escapeLine } from "../queues/lines.js";
-import { tableLines } from "../table.js";
+import { formatDuration } from "../../../common/text/duration.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { Calls } from "../../../client/core/calls.ts";
+import { partitionOf } from "../../../common/api/log-description.ts";
+import type { LogDescription } from "../../../common/api/log-description.ts";
+import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
+import type { Erasure } from "../../../common/api/cleaning/removal.ts";
+import { sleep } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { ProglogCommand, Session } from "../command.ts";
+import { errorLineOf } from "../error-line.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { isOn, logFlag, textOf } from "../flags.ts";
+import { escapeLine } from "../queues/lines.ts";
+import { tableLines } from "../table.ts";
 
 /** Only a new state ends the leader's wait early, so this is how fresh `waitsFor` is. */
 const waitMs = 2000;
@@ -101,7 +101,7 @@ interface ErasePlan {
 async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promise<number> {
   const { client, logName, timeoutMs, stopping: signal, output, context } = session;
   // Loading the client's code at the start would slow down the help.
-  const { calls } = (await import("../../../client/core/log-base.js")).partsOf(client);
+  const { calls } = (await import("../../../client/core/log-base.ts")).partsOf(client);
   const options = { timeoutMs, signal };
   const log = await calls.run(options, [], async (limits) =>
     calls.ask("findLog", { log: logName }, limits),

@@ -6,21 +6,21 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import type { CursorDescription } from "../../../common/api/log-description.js";
-import { present } from "../../../common/assert.js";
-import { ProglogError } from "../../../common/errors.js";
-import { formatDuration } from "../../../common/text/duration.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand, Session } from "../command.js";
-import { noneIfForbidden } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { isOn, logAdvice, logFlag } from "../flags.js";
-import { notePartition } from "../kafka/partition-notes.js";
-import { escapeLine } from "../queues/lines.js";
-import { logsWithHoles } from "../records/partitions.js";
-import { bounded, boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.js";
-import { tableLines } from "../table.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { CursorDescription } from "../../../common/api/log-description.ts";
+import { present } from "../../../common/assert.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { formatDuration } from "../../../common/text/duration.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { ProglogCommand, RunCommand, Session } from "../command.ts";
+import { noneIfForbidden } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { isOn, logAdvice, logFlag } from "../flags.ts";
+import { notePartition } from "../kafka/partition-notes.ts";
+import { escapeLine } from "../queues/lines.ts";
+import { logsWithHoles } from "../records/partitions.ts";
+import { bounded, boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.ts";
+import { tableLines } from "../table.ts";
 
 type Action =
   | { readonly type: "list"; readonly isAll: boolean }

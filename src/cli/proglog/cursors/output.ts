@@ -4,11 +4,11 @@
  *
  * Invariant: a record is committed only after its write has succeeded.
  */
-import type { CursorRecord } from "../../../client/core/cursors/cursor-record.js";
-import { isTransient } from "../../../client/core/queues/worker-calls.js";
-import { sleep } from "../../../common/clock.js";
-import type { Clock } from "../../../common/clock.js";
-import type { Output } from "../output.js";
+import type { CursorRecord } from "../../../client/core/cursors/cursor-record.ts";
+import { isTransient } from "../../../client/core/queues/worker-calls.ts";
+import { sleep } from "../../../common/clock.ts";
+import type { Clock } from "../../../common/clock.ts";
+import type { Output } from "../output.ts";
 
 /** A consumer checks its claim only between batches. */
 export const cursorBatchMax = 256;

@@ -6,24 +6,24 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
+import { UsageError } from "../../../common/usage-error.ts";
 import type {
   GroupDescription,
   GroupMember,
   GroupReset,
   GroupSummary,
-} from "../../../common/api/kafka/topics.js";
-import type { CursorDescription } from "../../../common/api/log-description.js";
-import { ProglogError } from "../../../common/errors.js";
-import { counted } from "../../../service/explain/types.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand, Session } from "../command.js";
-import { noneIfForbidden } from "../command.js";
-import { isOn, textFlag, textOf } from "../flags.js";
-import { escapeLine } from "../queues/lines.js";
-import { tableLines } from "../table.js";
-import { parseTime, timeForms } from "../time-flag.js";
-import { printCommand } from "./print-command.js";
+} from "../../../common/api/kafka/topics.ts";
+import type { CursorDescription } from "../../../common/api/log-description.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { counted } from "../../../service/explain/types.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { ProglogCommand, RunCommand, Session } from "../command.ts";
+import { noneIfForbidden } from "../command.ts";
+import { isOn, textFlag, textOf } from "../flags.ts";
+import { escapeLine } from "../queues/lines.ts";
+import { tableLines } from "../table.ts";
+import { parseTime, timeForms } from "../time-flag.ts";
+import { printCommand } from "./print-command.ts";
 
 /** A row of the list names at most this many topics. */
 const topicsShownMax = 5;

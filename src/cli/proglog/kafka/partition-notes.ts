@@ -2,12 +2,12 @@
  * Tells the user if a command has covered only the first partition of a topic, because that
  * partition's log has the topic's name. A note never changes the output or the exit code.
  */
-import { partitionName, topicOf } from "../../../common/api/log-description.js";
-import type { LogDescription } from "../../../common/api/log-description.js";
-import type { QueueStatus } from "../../../common/api/queues/queues.js";
-import { queuesOnFirstPartition } from "../../../common/api/kafka/topics.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Session } from "../command.js";
+import { partitionName, topicOf } from "../../../common/api/log-description.ts";
+import type { LogDescription } from "../../../common/api/log-description.ts";
+import type { QueueStatus } from "../../../common/api/queues/queues.ts";
+import { queuesOnFirstPartition } from "../../../common/api/kafka/topics.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Session } from "../command.ts";
 
 /** Maximum number of queues that get a note. */
 const notesMax = 5;

@@ -2,12 +2,12 @@
  * What the commands for topics and groups share: each makes one call, and prints its answer.
  * Names and settings come from Kafka's clients, so they are written as plain text.
  */
-import type { TopicCalls } from "./topic-calls.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { RunCommand, Session } from "../command.js";
-import { errorLineOf } from "../error-line.js";
-import { exitCodeOf, exitCodes } from "../exit-codes.js";
-import { escapeLine } from "../queues/lines.js";
+import type { TopicCalls } from "./topic-calls.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { RunCommand, Session } from "../command.ts";
+import { errorLineOf } from "../error-line.ts";
+import { exitCodeOf, exitCodes } from "../exit-codes.ts";
+import { escapeLine } from "../queues/lines.ts";
 
 /** The usual remedies for these codes are about logs and cursors. */
 const remedies = {
@@ -25,7 +25,7 @@ export function printCommand<Answer>(
   return async (session) => {
     const { client, timeoutMs, stopping: signal, output, context } = session;
     // Loading the client's code at the start would slow down the help.
-    const { TopicCalls: Calls } = await import("./topic-calls.js");
+    const { TopicCalls: Calls } = await import("./topic-calls.ts");
     let answer: Answer;
     try {
       answer = await ask(new Calls(client, { timeoutMs, signal }), session);

@@ -10,9 +10,9 @@ import type {
   ResetGroupRequest,
   TopicDescription,
   TopicsPage,
-} from "../../../common/api/kafka/topics.js";
-import type { CallOptions, Calls } from "../../../client/core/calls.js";
-import { partsOf } from "../../../client/core/log-base.js";
+} from "../../../common/api/kafka/topics.ts";
+import type { CallOptions, Calls } from "../../../client/core/calls.ts";
+import { partsOf } from "../../../client/core/log-base.ts";
 
 export class TopicCalls {
   readonly #calls: Calls;

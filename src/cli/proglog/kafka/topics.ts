@@ -5,14 +5,14 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import { atMost } from "../../../common/api/record-count.js";
-import type { TopicDescription } from "../../../common/api/kafka/topics.js";
-import type { ProglogCommand } from "../command.js";
-import { isOn, textFlag, textOf } from "../flags.js";
-import { localRows, removalRows, retentionText } from "../log-lines.js";
-import { tableLines } from "../table.js";
-import { printCommand } from "./print-command.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import { atMost } from "../../../common/api/record-count.ts";
+import type { TopicDescription } from "../../../common/api/kafka/topics.ts";
+import type { ProglogCommand } from "../command.ts";
+import { isOn, textFlag, textOf } from "../flags.ts";
+import { localRows, removalRows, retentionText } from "../log-lines.ts";
+import { tableLines } from "../table.ts";
+import { printCommand } from "./print-command.ts";
 
 export const topicsCommand: ProglogCommand = {
   usage: "topics [action] [name]",

@@ -6,15 +6,15 @@
  */
 import type { Argv } from "yargs";
 
-import type { ListKeysOptions } from "../../../client/core/keys/key-pages.js";
-import { pageLimit } from "../../../common/api/keys/pages.js";
-import { escapeLine } from "../../terminal-text.js";
-import type { ProglogCommand, Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
-import { logRecordOf } from "../records/consume.js";
-import { warnOfPartitions } from "../records/partitions.js";
-import { lineOf } from "../records/record-line.js";
+import type { ListKeysOptions } from "../../../client/core/keys/key-pages.ts";
+import { pageLimit } from "../../../common/api/keys/pages.ts";
+import { escapeLine } from "../../terminal-text.ts";
+import type { ProglogCommand, Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.ts";
+import { logRecordOf } from "../records/consume.ts";
+import { warnOfPartitions } from "../records/partitions.ts";
+import { lineOf } from "../records/record-line.ts";
 
 interface KeysPlan extends Pick<ListKeysOptions, "keyPrefix" | "after" | "reverse"> {
   /** Of the whole listing. */

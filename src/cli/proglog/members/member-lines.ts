@@ -3,10 +3,10 @@
  *
  * Ids are unique, but names needn't be. If two members share a name, the name identifies neither.
  */
-import type { MemberStatus } from "../../../common/api/cluster-status.js";
-import { ProglogError } from "../../../common/errors.js";
-import { tagsText } from "../../../common/tags.js";
-import { tableLines } from "../table.js";
+import type { MemberStatus } from "../../../common/api/cluster-status.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { tagsText } from "../../../common/tags.ts";
+import { tableLines } from "../table.ts";
 
 /** Returns the lines of the table. There is a column for tags only if some member has tags. */
 export function memberLines(members: readonly MemberStatus[]): string[] {

@@ -5,13 +5,13 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import { isAddress } from "../../../wire/addresses.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { Session, RunCommand, ProglogCommand } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { isOn } from "../flags.js";
-import { leavingNamed, memberLines, memberNamed, removalNote } from "./member-lines.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import { isAddress } from "../../../wire/addresses.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { Session, RunCommand, ProglogCommand } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { isOn } from "../flags.ts";
+import { leavingNamed, memberLines, memberNamed, removalNote } from "./member-lines.ts";
 
 type Action =
   | { readonly type: "list" }

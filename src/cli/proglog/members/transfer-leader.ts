@@ -4,13 +4,13 @@
  */
 import type { Argv } from "yargs";
 
-import { sleep } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { LeaderHint } from "../../../common/errors.js";
-import type { Session, ProglogCommand } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { isOn } from "../flags.js";
-import { memberNamed } from "./member-lines.js";
+import { sleep } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { LeaderHint } from "../../../common/errors.ts";
+import type { Session, ProglogCommand } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { isOn } from "../flags.ts";
+import { memberNamed } from "./member-lines.ts";
 
 const pollMs = 50;
 

@@ -2,12 +2,12 @@
  * A queue's settings on the command line: the flags of `queues set`, and the lines of
  * `queues show`. Both follow the table of settings.
  */
-import { queueSettingRows } from "../../../common/api/queues/settings.js";
-import type { QueueSettingRow } from "../../../common/api/queues/settings.js";
-import type { QueueSettings } from "../../../common/api/queues/queues.js";
-import { formatDuration } from "../../../common/text/duration.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import { choiceOf, durationOf, integerOf, isOn, textFlag, textOf } from "../flags.js";
+import { queueSettingRows } from "../../../common/api/queues/settings.ts";
+import type { QueueSettingRow } from "../../../common/api/queues/settings.ts";
+import type { QueueSettings } from "../../../common/api/queues/queues.ts";
+import { formatDuration } from "../../../common/text/duration.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import { choiceOf, durationOf, integerOf, isOn, textFlag, textOf } from "../flags.ts";
 
 const leading = ["attempts", "backoffMs", "backoffMsMax", "leaseMs", "deadMs", "order"] as const;
 

@@ -4,12 +4,12 @@
  * The cluster doesn't know which log has a queue's results. So a result is found through the job's
  * last event, or in the log that the user names.
  */
-import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { isTooNew } from "../../../common/api/queues/attempt-times.js";
-import type { QueueStatus } from "../../../common/api/queues/queues.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Session } from "../command.js";
-import { historyLines, jobStatusLines, recordLine, valueText } from "./lines.js";
+import type { ConsumedRecord } from "../../../client/grpc/record.ts";
+import { isTooNew } from "../../../common/api/queues/attempt-times.ts";
+import type { QueueStatus } from "../../../common/api/queues/queues.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Session } from "../command.ts";
+import { historyLines, jobStatusLines, recordLine, valueText } from "./lines.ts";
 
 /** Prints the JSON or the lines, with escapes for control characters. */
 export type Print = (json: string, lines: readonly string[]) => Promise<void>;

@@ -4,25 +4,25 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { formatDuration } from "../../../common/text/duration.js";
-import { timesOf } from "../../../common/api/queues/attempt-times.js";
-import type { JobError } from "../../../common/api/queues/job-error.js";
-import { errorSummary } from "../../../common/api/queues/job-error.js";
-import type { JobEvent } from "../../../common/api/queues/job-events.js";
+import { formatDuration } from "../../../common/text/duration.ts";
+import { timesOf } from "../../../common/api/queues/attempt-times.ts";
+import type { JobError } from "../../../common/api/queues/job-error.ts";
+import { errorSummary } from "../../../common/api/queues/job-error.ts";
+import type { JobEvent } from "../../../common/api/queues/job-events.ts";
 import type {
   JobStateName,
   JobStatus,
   ListedJob,
   QueueStatus,
-} from "../../../common/api/queues/queues.js";
-import { jobStates } from "../../../common/api/queues/queues.js";
-import { recordJson, timestampText } from "../../../http/response/representation.js";
-import { counted } from "../../../service/explain/types.js";
-import { settingLines } from "./flags.js";
-import { logRecordOf } from "../records/consume.js";
-import { tableLines } from "../table.js";
+} from "../../../common/api/queues/queues.ts";
+import { jobStates } from "../../../common/api/queues/queues.ts";
+import { recordJson, timestampText } from "../../../http/response/representation.ts";
+import { counted } from "../../../service/explain/types.ts";
+import { settingLines } from "./flags.ts";
+import { logRecordOf } from "../records/consume.ts";
+import { tableLines } from "../table.ts";
 
-export { escapeLine } from "../../terminal-text.js";
+export { escapeLine } from "../../terminal-text.ts";
 
 function ageOf({ waiting, oldestMs }: QueueStatus): string {
   const unitMs = [3_600_000, 60_000].find((ms) => oldestMs >= 2 * ms) ?? 1000;

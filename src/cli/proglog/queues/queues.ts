@@ -5,15 +5,15 @@
  */
 import type { Argv, Options } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import type { ClientLog } from "../../../client/grpc/client-log.js";
-import type { QueueStatus } from "../../../common/api/queues/queues.js";
-import { queueRanges } from "../../../common/api/queues/queues.js";
-import { ProglogError } from "../../../common/errors.js";
-import { counted } from "../../../service/explain/types.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { ClientLog } from "../../../client/grpc/client-log.ts";
+import type { QueueStatus } from "../../../common/api/queues/queues.ts";
+import { queueRanges } from "../../../common/api/queues/queues.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { counted } from "../../../service/explain/types.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { ProglogCommand, Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
 import {
   choiceOf,
   durationOf,
@@ -24,14 +24,14 @@ import {
   textFlag,
   textOf,
   textsOf,
-} from "../flags.js";
-import { showHistory, showJob } from "./job-details.js";
-import type { Print } from "./job-details.js";
-import { notePartition, noteQueues } from "../kafka/partition-notes.js";
-import { boundsOf } from "../records/ranges.js";
-import { escapeLine, finishedLine, jobJson, jobLine, queueLines, statusLines } from "./lines.js";
-import { queueSettingFlags, settingsOf } from "./flags.js";
-import { planWork, workFlags } from "./work/work.js";
+} from "../flags.ts";
+import { showHistory, showJob } from "./job-details.ts";
+import type { Print } from "./job-details.ts";
+import { notePartition, noteQueues } from "../kafka/partition-notes.ts";
+import { boundsOf } from "../records/ranges.ts";
+import { escapeLine, finishedLine, jobJson, jobLine, queueLines, statusLines } from "./lines.ts";
+import { queueSettingFlags, settingsOf } from "./flags.ts";
+import { planWork, workFlags } from "./work/work.ts";
 
 const settingFlags = {
   ...queueSettingFlags,

@@ -6,23 +6,23 @@
  */
 import type { Argv } from "yargs";
 
-import { formatDuration } from "../../../common/text/duration.js";
-import { UsageError } from "../../../common/usage-error.js";
-import { hasCode } from "../../../client/core/errors.js";
-import { JsonValue } from "../../../client/grpc/record.js";
+import { formatDuration } from "../../../common/text/duration.ts";
+import { UsageError } from "../../../common/usage-error.ts";
+import { hasCode } from "../../../client/core/errors.ts";
+import { JsonValue } from "../../../client/grpc/record.ts";
 import type {
   ListedSchedule,
   Schedule,
   ScheduleContent,
   ScheduleRule,
-} from "../../../common/api/queues/schedules.js";
-import { everyMsRange } from "../../../common/api/queues/schedules.js";
-import { ProglogError } from "../../../common/errors.js";
-import { mapConcurrent } from "../../../common/map-concurrent.js";
-import { timestampText } from "../../../http/response/representation.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { ProglogCommand, Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
+} from "../../../common/api/queues/schedules.ts";
+import { everyMsRange } from "../../../common/api/queues/schedules.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { mapConcurrent } from "../../../common/map-concurrent.ts";
+import { timestampText } from "../../../http/response/representation.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { ProglogCommand, Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
 import {
   durationOf,
   integerOf,
@@ -34,11 +34,11 @@ import {
   textFlag,
   textOf,
   textsOf,
-} from "../flags.js";
-import { isJson } from "../json-lines.js";
-import { notePartition } from "../kafka/partition-notes.js";
-import { escapeLine, valueText } from "./lines.js";
-import { tableLines } from "../table.js";
+} from "../flags.ts";
+import { isJson } from "../json-lines.ts";
+import { notePartition } from "../kafka/partition-notes.ts";
+import { escapeLine, valueText } from "./lines.ts";
+import { tableLines } from "../table.ts";
 
 const setFlags = {
   cron: { ...textFlag, describe: 'set: when it runs: "0 6 * * *"' },
@@ -160,7 +160,7 @@ async function withContent(
   { client, timeoutMs, stopping: signal }: Session,
 ): Promise<ListedSchedule | undefined> {
   // Loading the client's code at the start would slow down the help.
-  const { calls } = (await import("../../../client/core/log-base.js")).partsOf(client);
+  const { calls } = (await import("../../../client/core/log-base.ts")).partsOf(client);
   const { schedules } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
     calls.ask("listSchedules", { log, name }, limits),
   );

@@ -2,11 +2,11 @@
  * `proglog logs accept-damage`: gives up the lost records of a log, or of all partitions of a
  * topic. It prints what has been given up even if it fails later.
  */
-import type { DamageReport } from "../../../common/api/damage.js";
-import type { Session } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { Progress } from "../progress.js";
-import { waitingFor } from "../wait-notices.js";
+import type { DamageReport } from "../../../common/api/damage.ts";
+import type { Session } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { Progress } from "../progress.ts";
+import { waitingFor } from "../wait-notices.ts";
 
 type Flags = Readonly<Record<"dryRun" | "force" | "isJsonPrinted", boolean>>;
 

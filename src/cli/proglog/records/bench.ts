@@ -6,12 +6,12 @@
  */
 import type { Argv } from "yargs";
 
-import type { ClientLog } from "../../../client/grpc/client-log.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { Session, ProglogCommand } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { integerOf, isOn, textFlag } from "../flags.js";
-import { Progress } from "../progress.js";
+import type { ClientLog } from "../../../client/grpc/client-log.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { Session, ProglogCommand } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { integerOf, isOn, textFlag } from "../flags.ts";
+import { Progress } from "../progress.ts";
 
 interface BenchPlan {
   readonly records: number;

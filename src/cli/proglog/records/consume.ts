@@ -15,30 +15,30 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../../common/usage-error.js";
-import type { KeyOptions, SearchOptions } from "../../../client/core/keys/options.js";
-import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.js";
-import type { RecordLoop } from "../../../client/grpc/client-log.js";
-import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { containsBytesMax } from "../../../common/api/keys/keys.js";
-import { partitionName, topicOf } from "../../../common/api/log-description.js";
-import { withDetails } from "../../../common/api/record-details.js";
-import { mayLackKeys } from "../../../common/api/record-count.js";
-import { isStub } from "../../../common/api/cleaning/removal.js";
-import { refuseUnixTime } from "../../../common/api/unix-time.js";
-import { present } from "../../../common/assert.js";
-import { ProglogError } from "../../../common/errors.js";
-import { mapConcurrent } from "../../../common/map-concurrent.js";
-import type { LogRecord } from "../../../common/record.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import type { Session, ProglogCommand } from "../command.js";
-import { exitCodes } from "../exit-codes.js";
-import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
-import { Progress } from "../progress.js";
-import { cursorBatchMax, CursorOutput } from "../cursors/output.js";
-import { byArrival, byTime } from "./merge.js";
-import type { Found } from "./merge.js";
-import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { KeyOptions, SearchOptions } from "../../../client/core/keys/options.ts";
+import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.ts";
+import type { RecordLoop } from "../../../client/grpc/client-log.ts";
+import type { ConsumedRecord } from "../../../client/grpc/record.ts";
+import { containsBytesMax } from "../../../common/api/keys/keys.ts";
+import { partitionName, topicOf } from "../../../common/api/log-description.ts";
+import { withDetails } from "../../../common/api/record-details.ts";
+import { mayLackKeys } from "../../../common/api/record-count.ts";
+import { isStub } from "../../../common/api/cleaning/removal.ts";
+import { refuseUnixTime } from "../../../common/api/unix-time.ts";
+import { present } from "../../../common/assert.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { mapConcurrent } from "../../../common/map-concurrent.ts";
+import type { LogRecord } from "../../../common/record.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import type { Session, ProglogCommand } from "../command.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.ts";
+import { Progress } from "../progress.ts";
+import { cursorBatchMax, CursorOutput } from "../cursors/output.ts";
+import { byArrival, byTime } from "./merge.ts";
+import type { Found } from "./merge.ts";
+import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.ts";
 import {
   bounded,
   boundForms,
@@ -48,10 +48,10 @@ import {
   flagsToContinue,
   isCountFromEnd,
   pastHoles,
-} from "./ranges.js";
-import type { Range, RangeBounds } from "./ranges.js";
-import { lineOf } from "./record-line.js";
-import { StallTimeout } from "./stall-timeout.js";
+} from "./ranges.ts";
+import type { Range, RangeBounds } from "./ranges.ts";
+import { lineOf } from "./record-line.ts";
+import { StallTimeout } from "./stall-timeout.ts";
 
 const lineBreak = Buffer.from("\n");
 /** How long a command that works without a leader waits for the list of logs, which needs one. */

@@ -5,8 +5,8 @@
  * line too. A byte-order mark before the first line is dropped. Invariant: at most one chunk and
  * `bytesMax` bytes of an unfinished line are in memory.
  */
-import { withoutByteOrderMark } from "../../../common/text/byte-order-mark.js";
-import { ProglogError } from "../../../common/errors.js";
+import { withoutByteOrderMark } from "../../../common/text/byte-order-mark.ts";
+import { ProglogError } from "../../../common/errors.ts";
 
 const lineFeed = 0x0a;
 const carriageReturn = 0x0d;

@@ -5,9 +5,9 @@
  * previous one has been taken, so a slow reader slows down all of them. Every consumer is closed at
  * the end.
  */
-import type { RecordLoop } from "../../../client/grpc/client-log.js";
-import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { mapConcurrent } from "../../../common/map-concurrent.js";
+import type { RecordLoop } from "../../../client/grpc/client-log.ts";
+import type { ConsumedRecord } from "../../../client/grpc/record.ts";
+import { mapConcurrent } from "../../../common/map-concurrent.ts";
 
 /** A record, and the position of its consumer in the list. */
 export interface Found {

@@ -2,11 +2,11 @@
  * Finds the partitions of a topic, and says so if a command covers only the first of them. Both use
  * the list of logs.
  */
-import { partitionName, topicOf } from "../../../common/api/log-description.js";
-import type { LogDescription } from "../../../common/api/log-description.js";
-import { mayHaveHoles } from "../../../common/api/record-count.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Session } from "../command.js";
+import { partitionName, topicOf } from "../../../common/api/log-description.ts";
+import type { LogDescription } from "../../../common/api/log-description.ts";
+import { mayHaveHoles } from "../../../common/api/record-count.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Session } from "../command.ts";
 
 /** Returns the names of a topic's logs, by partition. @throws ProglogError `unknown-log` */
 export async function partitionsOf(

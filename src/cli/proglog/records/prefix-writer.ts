@@ -5,7 +5,7 @@
  * this writer sends one atomic batch at a time, collects the next one meanwhile, and sends nothing
  * after a failure (ADR-0114).
  */
-import { ProglogError } from "../../../common/errors.js";
+import { ProglogError } from "../../../common/errors.ts";
 
 /** The batch that wasn't acknowledged, by the numbers of its first and last line. */
 export interface Failure {

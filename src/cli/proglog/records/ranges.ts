@@ -4,15 +4,15 @@
  *
  * Invariant: every wanted record before `next` has been printed, and none after it.
  */
-import { UsageError } from "../../../common/usage-error.js";
-import type { From, ReadOptions } from "../../../client/core/options/read-options.js";
-import type { ClientLog } from "../../../client/grpc/client-log.js";
-import { startOfLast } from "../../../common/api/record-count.js";
-import type { Offsets } from "../../../common/api/record-count.js";
-import { isStub } from "../../../common/api/cleaning/removal.js";
-import type { SplitArguments } from "../../proglog-node/node-flags.js";
-import { textOf } from "../flags.js";
-import { parseTime, timeForms } from "../time-flag.js";
+import { UsageError } from "../../../common/usage-error.ts";
+import type { From, ReadOptions } from "../../../client/core/options/read-options.ts";
+import type { ClientLog } from "../../../client/grpc/client-log.ts";
+import { startOfLast } from "../../../common/api/record-count.ts";
+import type { Offsets } from "../../../common/api/record-count.ts";
+import { isStub } from "../../../common/api/cleaning/removal.ts";
+import type { SplitArguments } from "../../proglog-node/node-flags.ts";
+import { textOf } from "../flags.ts";
+import { parseTime, timeForms } from "../time-flag.ts";
 
 /** What `--from` and `--to` take, for help and errors. */
 export const boundForms = `an offset, earliest, latest, -N for the last N records, or ${timeForms}`;

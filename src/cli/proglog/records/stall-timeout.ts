@@ -2,7 +2,7 @@
  * Notices when a command has waited too long for the cluster. The time that the command waits for
  * the reader of its output doesn't count.
  */
-import type { Clock, Timer } from "../../../common/clock.js";
+import type { Clock, Timer } from "../../../common/clock.ts";
 
 /** Aborts a signal when nothing has arrived for too long. Time during a pause doesn't count. */
 export class StallTimeout {

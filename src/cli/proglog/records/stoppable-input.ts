@@ -8,10 +8,10 @@
  * Invariant: after a signal, the chunks end with an error. So the bytes after the last line end are
  * never mistaken for a line.
  */
-import { onAbort } from "../../../common/abort.js";
-import { sleep } from "../../../common/clock.js";
-import type { Timer } from "../../../common/clock.js";
-import type { ProglogContext } from "../process-context.js";
+import { onAbort } from "../../../common/abort.ts";
+import { sleep } from "../../../common/clock.ts";
+import type { Timer } from "../../../common/clock.ts";
+import type { ProglogContext } from "../process-context.ts";
 
 /** How long after a signal the writer of a pipe may continue. */
 const shutdownMsMax = 3000;

@@ -6,9 +6,9 @@
  * Invariant: a call waits only for calls that were open (unsettled) when the program made it. So no
  * two calls wait for each other.
  */
-import { ProglogError } from "../../../common/errors.js";
-import type { SmallSet } from "../../../common/small-map.js";
-import type { PendingStep } from "../cursors/joined-moves.js";
+import { ProglogError } from "../../../common/errors.ts";
+import type { SmallSet } from "../../../common/small-map.ts";
+import type { PendingStep } from "../cursors/joined-moves.ts";
 
 /** A one-time barrier that opens when all appends in front of it have settled. */
 export class Gate {

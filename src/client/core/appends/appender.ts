@@ -5,20 +5,20 @@
  * waits for a timer, and batches grow with the load. Each append has the producer's id and a
  * sequence, so that it can be retried, on any server, until it is answered.
  */
-import type { PendingStep } from "../cursors/joined-moves.js";
-import { errorIn } from "../error-context.js";
-import { invalid } from "../errors.js";
-import type { AfterLoop, InternalAppendOptions } from "../options/append-options.js";
-import { noOptions, refuseUnknownOptions } from "../options/known-options.js";
-import { inputOf } from "../options/record-input.js";
-import type { RecordInput, RecordValue } from "../options/record-input.js";
-import { warnOfStrayWrite } from "../transactions/stray-writes.js";
-import type { AppendCall, BatchReceipt } from "./append-call.js";
-import { AppendQueue } from "./append-queue.js";
-import type { QueueParts } from "./append-queue.js";
-import { Sender } from "./sender.js";
-import type { SenderParts } from "./sender.js";
-import type { ReadyOptions } from "./workload.js";
+import type { PendingStep } from "../cursors/joined-moves.ts";
+import { errorIn } from "../error-context.ts";
+import { invalid } from "../errors.ts";
+import type { AfterLoop, InternalAppendOptions } from "../options/append-options.ts";
+import { noOptions, refuseUnknownOptions } from "../options/known-options.ts";
+import { inputOf } from "../options/record-input.ts";
+import type { RecordInput, RecordValue } from "../options/record-input.ts";
+import { warnOfStrayWrite } from "../transactions/stray-writes.ts";
+import type { AppendCall, BatchReceipt } from "./append-call.ts";
+import { AppendQueue } from "./append-queue.ts";
+import type { QueueParts } from "./append-queue.ts";
+import { Sender } from "./sender.ts";
+import type { SenderParts } from "./sender.ts";
+import type { ReadyOptions } from "./workload.ts";
 
 type Options = InternalAppendOptions & Pick<RecordInput, "key" | "headers">;
 

@@ -5,14 +5,14 @@
  *
  * Invariant: each `enter` is followed by exactly one `leave`.
  */
-import { ProglogError } from "../../../common/errors.js";
-import type { QueuedMove } from "../cursors/cursor-moves.js";
-import type { PendingStep } from "../cursors/joined-moves.js";
-import type { Offer } from "../cursors/offers.js";
-import { afterAppends } from "./append-order.js";
-import type { AppendOrder, Group } from "./append-order.js";
-import { commitWeight, Workload } from "./workload.js";
-import type { Readiness } from "./workload.js";
+import { ProglogError } from "../../../common/errors.ts";
+import type { QueuedMove } from "../cursors/cursor-moves.ts";
+import type { PendingStep } from "../cursors/joined-moves.ts";
+import type { Offer } from "../cursors/offers.ts";
+import { afterAppends } from "./append-order.ts";
+import type { AppendOrder, Group } from "./append-order.ts";
+import { commitWeight, Workload } from "./workload.ts";
+import type { Readiness } from "./workload.ts";
 
 /**
  * Which calls a producer carries:

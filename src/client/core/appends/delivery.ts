@@ -6,11 +6,11 @@
  * Invariants: an error says `not_applied` only if no try was applied, and none ever will be.
  * `since` doesn't change while a try may have been applied.
  */
-import type { KeyCondition } from "../../../common/api/keys/keys.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Outcome } from "../../../common/errors.js";
-import { notApplied, withCause, withOutcome } from "../errors.js";
-import type { UnknownOutcomes } from "./unknown-outcomes.js";
+import type { KeyCondition } from "../../../common/api/keys/keys.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Outcome } from "../../../common/errors.ts";
+import { notApplied, withCause, withOutcome } from "../errors.ts";
+import type { UnknownOutcomes } from "./unknown-outcomes.ts";
 
 /** A producer's id, and the sequence of one of its appends. */
 export interface AppendName {

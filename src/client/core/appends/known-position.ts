@@ -9,9 +9,9 @@
  *
  * Invariant: the position of one cluster is never used for another.
  */
-import type { Clock } from "../../../common/clock.js";
-import type { ProglogError } from "../../../common/errors.js";
-import { positionIn } from "./delivery.js";
+import type { Clock } from "../../../common/clock.ts";
+import type { ProglogError } from "../../../common/errors.ts";
+import { positionIn } from "./delivery.ts";
 
 /**
  * How long a reported position counts as fresh (see `isStale`). The time is short, because a busy

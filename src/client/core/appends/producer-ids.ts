@@ -8,11 +8,11 @@
  *
  * Invariant: no new append gets an id that may have been fenced up to the maximum sequence.
  */
-import { ProglogError } from "../../../common/errors.js";
-import { notApplied } from "../errors.js";
-import type { LogLookup } from "../log-lookup.js";
-import type { AppendName, Delivery } from "./delivery.js";
-import { outcomeOf } from "./fence.js";
+import { ProglogError } from "../../../common/errors.ts";
+import { notApplied } from "../errors.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import type { AppendName, Delivery } from "./delivery.ts";
+import { outcomeOf } from "./fence.ts";
 
 export class ProducerIds {
   readonly #log: LogLookup;

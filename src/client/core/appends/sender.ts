@@ -4,18 +4,18 @@
  *
  * Invariant: every try ends, at the latest when its connection does.
  */
-import type { SeriesResult } from "../../../common/api/series.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { SmallSet } from "../../../common/small-map.js";
-import { isUnanswered, notApplied } from "../errors.js";
-import type { LogLookup } from "../log-lookup.js";
-import { isPressure, ServerRoute } from "../servers/route.js";
-import type { Servers } from "../servers/servers.js";
-import type { AppendCall, Batch, BatchReceipt } from "./append-call.js";
-import type { AppendQueue } from "./append-queue.js";
-import type { BatchLimits } from "./backlog.js";
-import type { AppendTransport, Batches } from "./batches.js";
+import type { SeriesResult } from "../../../common/api/series.ts";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { SmallSet } from "../../../common/small-map.ts";
+import { isUnanswered, notApplied } from "../errors.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import { isPressure, ServerRoute } from "../servers/route.ts";
+import type { Servers } from "../servers/servers.ts";
+import type { AppendCall, Batch, BatchReceipt } from "./append-call.ts";
+import type { AppendQueue } from "./append-queue.ts";
+import type { BatchLimits } from "./backlog.ts";
+import type { AppendTransport, Batches } from "./batches.ts";
 
 /** Carries batches to one server. It calls its listener only later, and not after `close`. */
 export interface Connection<Call extends AppendCall> {

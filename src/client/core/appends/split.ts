@@ -2,7 +2,7 @@
  * Handles the failure of a request that carries several calls. Splitting the request isolates the
  * call that caused the error, and costs the other calls only a few round trips.
  */
-import { ProglogError } from "../../../common/errors.js";
+import { ProglogError } from "../../../common/errors.ts";
 
 interface Suspect {
   readonly size: number;

@@ -6,9 +6,9 @@
  *
  * Invariant: a full workload blocks only `ready()`, never an append.
  */
-import { onAbort, signalOf } from "../../../common/abort.js";
-import { SmallSet } from "../../../common/small-map.js";
-import { refuseUnknownOptions } from "../options/known-options.js";
+import { onAbort, signalOf } from "../../../common/abort.ts";
+import { SmallSet } from "../../../common/small-map.ts";
+import { refuseUnknownOptions } from "../options/known-options.ts";
 
 /** The weight of a call that needs a Raft commit of its own. The lightest call weighs 1. */
 export const commitWeight = 256;

@@ -4,20 +4,20 @@
  *
  * Invariant: a dry run makes the same plan and the same checks, and only leaves out the writes.
  */
-import type { LogDescription } from "../../../common/api/log-description.js";
-import type { Calls } from "../calls.js";
-import { beforeChange, invalid } from "../errors.js";
-import { refuseUnknownOptions } from "../options/known-options.js";
-import { refuseUndefined } from "../options/undefined-options.js";
-import { ClusterReader } from "./cluster-reader.js";
-import { conflictsOf } from "./conflicts.js";
-import { refuseDangers } from "./differences.js";
-import { Planner } from "./planner.js";
-import { readSpec } from "./read-spec.js";
-import { scanLogs } from "./scan.js";
-import type { ApplyOptions, ClusterSpec, SpecChange } from "./spec.js";
-import { executePlan } from "./writes.js";
-import type { Supervisor } from "./writes.js";
+import type { LogDescription } from "../../../common/api/log-description.ts";
+import type { Calls } from "../calls.ts";
+import { beforeChange, invalid } from "../errors.ts";
+import { refuseUnknownOptions } from "../options/known-options.ts";
+import { refuseUndefined } from "../options/undefined-options.ts";
+import { ClusterReader } from "./cluster-reader.ts";
+import { conflictsOf } from "./conflicts.ts";
+import { refuseDangers } from "./differences.ts";
+import { Planner } from "./planner.ts";
+import { readSpec } from "./read-spec.ts";
+import { scanLogs } from "./scan.ts";
+import type { ApplyOptions, ClusterSpec, SpecChange } from "./spec.ts";
+import { executePlan } from "./writes.ts";
+import type { Supervisor } from "./writes.ts";
 
 /** @param onLog Is called for each log that is created. */
 export async function applySpec(

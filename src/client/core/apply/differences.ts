@@ -2,21 +2,21 @@
  * Decides how a log, a queue or a schedule differs from its description, and whether the change is
  * dangerous. Nothing here asks the cluster.
  */
-import type { LogDescription, LogSettings } from "../../../common/api/log-description.js";
+import type { LogDescription, LogSettings } from "../../../common/api/log-description.ts";
 import {
   deadJobsHoldMs,
   optionalQueueDefaults,
   queueDefaults,
-} from "../../../common/api/queues/settings.js";
-import type { QueueStatus } from "../../../common/api/queues/queues.js";
-import { removalDefaults } from "../../../common/api/cleaning/removal.js";
-import type { Schedule } from "../../../common/api/queues/schedules.js";
-import { ProglogError } from "../../../common/errors.js";
-import { defaultLogName } from "../log-lookup.js";
-import type { WantedQueue } from "./read-spec.js";
-import { ruleIn } from "./schedule-fields.js";
-import { specPathOf } from "./spec.js";
-import type { ScheduleSpec, SpecChange } from "./spec.js";
+} from "../../../common/api/queues/settings.ts";
+import type { QueueStatus } from "../../../common/api/queues/queues.ts";
+import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
+import type { Schedule } from "../../../common/api/queues/schedules.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { defaultLogName } from "../log-lookup.ts";
+import type { WantedQueue } from "./read-spec.ts";
+import { ruleIn } from "./schedule-fields.ts";
+import { specPathOf } from "./spec.ts";
+import type { ScheduleSpec, SpecChange } from "./spec.ts";
 
 export type Difference = Pick<SpecChange, "action" | "fields" | "danger">;
 

@@ -2,11 +2,11 @@
  * What `client.apply()` takes and returns: a description of logs with their queues and schedules,
  * and the changes that it needs. See docs/guide/settings-as-code.md.
  */
-import type { LogSettings } from "../../../common/api/log-description.js";
-import type { ScheduleRule } from "../../../common/api/queues/schedules.js";
-import type { CallOptions } from "../calls.js";
-import type { QueueOptions } from "../queues/queue-checks.js";
-import type { ScheduleOptions, ScheduleValue } from "../queues/schedules.js";
+import type { LogSettings } from "../../../common/api/log-description.ts";
+import type { ScheduleRule } from "../../../common/api/queues/schedules.ts";
+import type { CallOptions } from "../calls.ts";
+import type { QueueOptions } from "../queues/queue-checks.ts";
+import type { ScheduleOptions, ScheduleValue } from "../queues/schedules.ts";
 
 /** Times and sizes may also be strings, such as `7d` and `10GiB`. */
 type WithUnits<Settings> = {

@@ -4,11 +4,11 @@
  *
  * Invariant: after a failure, no further write starts, and those in flight are waited for.
  */
-import { ProglogError } from "../../../common/errors.js";
-import { mapConcurrent } from "../../../common/map-concurrent.js";
-import { withSpecPath } from "./read-spec.js";
-import { specPathOf } from "./spec.js";
-import type { SpecChange, Subject } from "./spec.js";
+import { ProglogError } from "../../../common/errors.ts";
+import { mapConcurrent } from "../../../common/map-concurrent.ts";
+import { withSpecPath } from "./read-spec.ts";
+import { specPathOf } from "./spec.ts";
+import type { SpecChange, Subject } from "./spec.ts";
 
 /**
  * The order of the writes.

@@ -3,20 +3,20 @@
  *
  * Invariant: an erasure names exactly the key that the program gave. Nothing is turned into text.
  */
-import { partitionName, topicOf } from "../../../common/api/log-description.js";
+import { partitionName, topicOf } from "../../../common/api/log-description.ts";
 import type {
   Compaction,
   CompactRequest,
   Erasure,
   ErasuresPage,
-} from "../../../common/api/cleaning/removal.js";
-import { callSafely, printFirstError } from "../../../common/callbacks.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { CallOptions, Calls } from "../calls.js";
-import { beforeChange, hasCode, invalid } from "../errors.js";
-import { LogLookup } from "../log-lookup.js";
-import { checkKey } from "../keys/options.js";
-import type { Deadline } from "../retries.js";
+} from "../../../common/api/cleaning/removal.ts";
+import { callSafely, printFirstError } from "../../../common/callbacks.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { CallOptions, Calls } from "../calls.ts";
+import { beforeChange, hasCode, invalid } from "../errors.ts";
+import { LogLookup } from "../log-lookup.ts";
+import { checkKey } from "../keys/options.ts";
+import type { Deadline } from "../retries.ts";
 
 /** Options of `compact`. */
 export interface CompactOptions {

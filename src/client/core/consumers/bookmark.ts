@@ -12,8 +12,8 @@
  * Compaction or an erasure can remove the remembered record. Its stub only shows that the log
  * reaches that far.
  */
-import { ProglogError } from "../../../common/errors.js";
-import { hasCode } from "../errors.js";
+import { ProglogError } from "../../../common/errors.ts";
+import { hasCode } from "../errors.ts";
 
 /** Distinguishes a record from a different one at the same offset. */
 export interface Fingerprint {

@@ -9,9 +9,9 @@
  * its own server over a new connection, because a load balancer or a firewall may have forgotten
  * the connection of the stream.
  */
-import { ProglogError } from "../../../common/errors.js";
-import type { Range } from "../log-base.js";
-import type { Batch, ReadSource } from "./read-source.js";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Range } from "../log-base.ts";
+import type { Batch, ReadSource } from "./read-source.ts";
 
 /** How long a server may take to say whether it has a record. */
 export const askMs = 1000;

@@ -4,8 +4,8 @@
  * That doesn't depend on the filter. So the consumers of a log share a good result for a moment,
  * and thousands of idle followers cost the node a few calls.
  */
-import { unlessAborted } from "../../../common/abort.js";
-import type { Clock } from "../../../common/clock.js";
+import { unlessAborted } from "../../../common/abort.ts";
+import type { Clock } from "../../../common/clock.ts";
 
 const trustMs = 500;
 

@@ -14,21 +14,21 @@
  * Invariants: the batches cover the range exactly, without a gap or a repeat. Nothing from a new
  * stream is yielded before the reader has checked that the log is still the same (bookmark.ts).
  */
-import { linkedAbort } from "../../../common/abort.js";
-import { resumed } from "../../../common/api/keys/keys.js";
-import { setRoutineTimer, sleep } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { backoffMs } from "../../../common/random.js";
-import { silent, trimmedTo } from "../errors.js";
-import { overdueMs } from "../servers/liveness-probe.js";
-import type { Range } from "../log-base.js";
-import { startMaxOf } from "../options/read-options.js";
-import type { Consistency } from "../options/read-options.js";
-import { unseenError } from "./bookmark.js";
-import type { ReadFingerprint } from "./bookmark.js";
-import { isThereAfter, RecordFinder } from "./find-record.js";
-import type { Batch, ReadSource, ReadStream } from "./read-source.js";
-import { Resumption } from "./resumption.js";
+import { linkedAbort } from "../../../common/abort.ts";
+import { resumed } from "../../../common/api/keys/keys.ts";
+import { setRoutineTimer, sleep } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { backoffMs } from "../../../common/random.ts";
+import { silent, trimmedTo } from "../errors.ts";
+import { overdueMs } from "../servers/liveness-probe.ts";
+import type { Range } from "../log-base.ts";
+import { startMaxOf } from "../options/read-options.ts";
+import type { Consistency } from "../options/read-options.ts";
+import { unseenError } from "./bookmark.ts";
+import type { ReadFingerprint } from "./bookmark.ts";
+import { isThereAfter, RecordFinder } from "./find-record.ts";
+import type { Batch, ReadSource, ReadStream } from "./read-source.ts";
+import { Resumption } from "./resumption.ts";
 
 /** The rules of a reader that reads for others, as a gateway does. */
 export interface RelayRules {

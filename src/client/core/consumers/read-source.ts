@@ -2,11 +2,11 @@
  * What the consumer loop (range-reader.ts) needs from a transport: streams of batches, single
  * reads, and a few facts about the protocol. The loop decides when to wait, to ask and to move on.
  */
-import type { ProglogError } from "../../../common/errors.js";
-import type { Range } from "../log-base.js";
-import type { Servers } from "../servers/servers.js";
-import type { Fingerprint } from "./bookmark.js";
-import type { LagCheck } from "./lag-check.js";
+import type { ProglogError } from "../../../common/errors.ts";
+import type { Range } from "../log-base.ts";
+import type { Servers } from "../servers/servers.ts";
+import type { Fingerprint } from "./bookmark.ts";
+import type { LagCheck } from "./lag-check.ts";
 
 /** Records, a hole of removed records, or a note that there are no matches before `offset`. */
 export interface Batch {

@@ -4,7 +4,7 @@
  * Invariant: the program learns of a position in the log, through progress, a callback or an error,
  * only after it has handled all earlier records. Otherwise, it could move a cursor past them.
  */
-import type { Clock, Timer } from "../../../common/clock.js";
+import type { Clock, Timer } from "../../../common/clock.ts";
 
 /** A batch ends with the record that brings it to this size. */
 const batchBytesMax = 4 * 1024 * 1024;

@@ -5,8 +5,8 @@
  * A reader that follows a key starts before its position, and searches those offsets again. A
  * consumer of a group doesn't, because a restore ends its share anyway.
  */
-import { Bookmark, isReplaced } from "./bookmark.js";
-import type { ReadFingerprint } from "./bookmark.js";
+import { Bookmark, isReplaced } from "./bookmark.ts";
+import type { ReadFingerprint } from "./bookmark.ts";
 
 interface ResumedRange {
   readonly follow: boolean;

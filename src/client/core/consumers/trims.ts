@@ -4,8 +4,8 @@
  * Invariant: it skips records only if its cursor stands at the oldest record, or after `onTrimmed`
  * has ended without an error.
  */
-import type { ProglogError } from "../../../common/errors.js";
-import { hasCode, trimmedTo } from "../errors.js";
+import type { ProglogError } from "../../../common/errors.ts";
+import { hasCode, trimmedTo } from "../errors.ts";
 
 interface TrimRules {
   /** Returns where the consumer's cursor stands now, if it has moved with the start of the log. */

@@ -5,7 +5,7 @@
  * A "lagging" commit is one that the loop doesn't wait for: it comes from a stream or a timer, for
  * example. A program that commits only inside its loop can't commit while it waits for a record.
  */
-import type { Clock } from "../../../common/clock.js";
+import type { Clock } from "../../../common/clock.ts";
 
 /**
  * The bounds of the two steps of a handover. First, the program gets more records, because it may

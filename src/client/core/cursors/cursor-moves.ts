@@ -14,15 +14,15 @@
  *   recorded.
  * - Unless the program asks for a move, the cursor only passes records that were filtered out.
  */
-import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/transactions/atomic.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Outcome } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/small-map.js";
-import { Workload } from "../appends/workload.js";
-import { refusalIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
-import { hasCode, notApplied } from "../errors.js";
-import type { Offer, Run } from "./offers.js";
+import { atomicPartsMax, secondAfterAdvice } from "../../../common/api/transactions/atomic.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Outcome } from "../../../common/errors.ts";
+import { SmallMap } from "../../../common/small-map.ts";
+import { Workload } from "../appends/workload.ts";
+import { refusalIn } from "../error-context.ts";
+import type { Context } from "../error-context.ts";
+import { hasCode, notApplied } from "../errors.ts";
+import type { Offer, Run } from "./offers.ts";
 
 /** The offsets from `from` (inclusive) to `to` (exclusive). */
 export interface OffsetRange {

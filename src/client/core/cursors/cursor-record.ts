@@ -2,12 +2,12 @@
  * The records of a consumer with a cursor. Each can move the cursor past itself, with `commit()` or
  * together with an append.
  */
-import { ProglogError } from "../../../common/errors.js";
-import type { LogRecord } from "../../../common/record.js";
-import { ConsumedRecord } from "../../grpc/record.js";
-import type { AfterLoop } from "../options/append-options.js";
-import { heldJobOf } from "../queues/job.js";
-import type { RecordsLoop } from "./cursor-loop.js";
+import { ProglogError } from "../../../common/errors.ts";
+import type { LogRecord } from "../../../common/record.ts";
+import { ConsumedRecord } from "../../grpc/record.ts";
+import type { AfterLoop } from "../options/append-options.ts";
+import { heldJobOf } from "../queues/job.ts";
+import type { RecordsLoop } from "./cursor-loop.ts";
 
 /** A record from a consumer with a cursor. See docs/guide/cursors.md. */
 export class CursorRecord extends ConsumedRecord {

@@ -7,8 +7,8 @@
  * Invariant: an append carries all of its joined calls, or isn't sent. If a call were left out, the
  * append would move the cursor past a record whose result is missing.
  */
-import type { AfterStep } from "../options/append-options.js";
-import type { QueuedMove } from "./cursor-moves.js";
+import type { AfterStep } from "../options/append-options.ts";
+import type { QueuedMove } from "./cursor-moves.ts";
 
 /**
  * A "step" is the cursor move or job completion that a call requests with `after`. This promise

@@ -3,9 +3,9 @@
  *
  * Invariant: `isHeld` is true only while the cluster can't have given the claim to anybody else.
  */
-import type { Timer } from "../../../common/clock.js";
-import type { Calls } from "../calls.js";
-import type { Deadline } from "../retries.js";
+import type { Timer } from "../../../common/clock.ts";
+import type { Calls } from "../calls.ts";
+import type { Deadline } from "../retries.ts";
 
 /** How long the cluster keeps a share without a renewal, by default. */
 const leaseMsDefault = 30_000;

@@ -2,11 +2,11 @@
  * Collects calls for a shared append: one atomic append that combines consecutive calls of a
  * consumer. shared-moves.ts sends it.
  */
-import { atomicPartsMax } from "../../../common/api/transactions/atomic.js";
-import type { AtomicReceipt } from "../../../common/api/transactions/atomic.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
-import type { ProglogError } from "../../../common/errors.js";
-import type { Delivery, unsent } from "../appends/delivery.js";
+import { atomicPartsMax } from "../../../common/api/transactions/atomic.ts";
+import type { AtomicReceipt } from "../../../common/api/transactions/atomic.ts";
+import type { CursorMove } from "../../../common/api/log-description.ts";
+import type { ProglogError } from "../../../common/errors.ts";
+import type { Delivery, unsent } from "../appends/delivery.ts";
 
 /** The fields of `LogLookup` that are used here. Importing that class would create a cycle. */
 interface OfferedLog {

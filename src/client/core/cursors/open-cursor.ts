@@ -3,13 +3,13 @@
  *
  * Invariant: creating a cursor never moves one that another consumer has just created backwards.
  */
-import type { CursorDescription } from "../../../common/api/log-description.js";
-import { ProglogError } from "../../../common/errors.js";
-import { waitWarning } from "../cluster-rules.js";
-import type { Fingerprint } from "../consumers/bookmark.js";
-import { hasCode } from "../errors.js";
-import type { LogLookup } from "../log-lookup.js";
-import type { Deadline } from "../retries.js";
+import type { CursorDescription } from "../../../common/api/log-description.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { waitWarning } from "../cluster-rules.ts";
+import type { Fingerprint } from "../consumers/bookmark.ts";
+import { hasCode } from "../errors.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import type { Deadline } from "../retries.ts";
 
 export interface CursorParts {
   readonly name: string;

@@ -2,11 +2,11 @@
  * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The client finds the
  * offset itself, so the node only ever gets an offset.
  */
-import type { CursorDescription } from "../../../common/api/log-description.js";
-import { beforeChange, invalid } from "../errors.js";
-import type { LogLookup } from "../log-lookup.js";
-import type { From } from "../options/read-options.js";
-import type { Deadline } from "../retries.js";
+import type { CursorDescription } from "../../../common/api/log-description.ts";
+import { beforeChange, invalid } from "../errors.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import type { From } from "../options/read-options.ts";
+import type { Deadline } from "../retries.ts";
 
 interface CursorTarget {
   readonly name: string;

@@ -10,16 +10,16 @@
  *
  * Invariant: a call is sent separately only if no shared append that contains it can be applied.
  */
-import type { AtomicReceipt } from "../../../common/api/transactions/atomic.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
-import { present } from "../../../common/assert.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Outcome } from "../../../common/errors.js";
-import { Delivery, unsent } from "../appends/delivery.js";
-import type { Calls } from "../calls.js";
-import type { OffsetRange, Sharing } from "./cursor-moves.js";
-import { Run } from "./offers.js";
-import type { Offer, SharedPart } from "./offers.js";
+import type { AtomicReceipt } from "../../../common/api/transactions/atomic.ts";
+import type { CursorMove } from "../../../common/api/log-description.ts";
+import { present } from "../../../common/assert.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Outcome } from "../../../common/errors.ts";
+import { Delivery, unsent } from "../appends/delivery.ts";
+import type { Calls } from "../calls.ts";
+import type { OffsetRange, Sharing } from "./cursor-moves.ts";
+import { Run } from "./offers.ts";
+import type { Offer, SharedPart } from "./offers.ts";
 
 /** After this many failures in a row, assume that shared appends are blocked, as by a proxy. */
 const failuresMax = 3;

@@ -6,11 +6,11 @@
  * anyway. So a lock expires if its holder takes much longer than expected, and nobody waits past
  * their own deadline.
  */
-import { withTimeout } from "../../../common/abort.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/small-map.js";
-import { Workload } from "../appends/workload.js";
+import { withTimeout } from "../../../common/abort.ts";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { SmallMap } from "../../../common/small-map.ts";
+import { Workload } from "../appends/workload.ts";
 
 /** A lock lasts this long, plus twice the time of its holder's last run. */
 export const holdMsMin = 1000;

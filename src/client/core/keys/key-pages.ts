@@ -4,19 +4,19 @@
  *
  * Invariant: a page is empty only if its `next` is null.
  */
-import { pageLimit } from "../../../common/api/keys/pages.js";
-import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/keys/pages.js";
-import type { CallOptions } from "../calls.js";
-import { invalid } from "../errors.js";
-import type { LogLookup } from "../log-lookup.js";
-import { checkKey } from "./options.js";
-import { refuseUnknownOptions } from "../options/known-options.js";
-import { refuseUndefined } from "../options/undefined-options.js";
-import type { JobRecords } from "../queues/worker.js";
-import type { Deadline } from "../retries.js";
-import { validatorOf } from "../typed/invalid-values.js";
-import { isErasureMarker } from "./markers.js";
-import type { Markable } from "./markers.js";
+import { pageLimit } from "../../../common/api/keys/pages.ts";
+import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/keys/pages.ts";
+import type { CallOptions } from "../calls.ts";
+import { invalid } from "../errors.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import { checkKey } from "./options.ts";
+import { refuseUnknownOptions } from "../options/known-options.ts";
+import { refuseUndefined } from "../options/undefined-options.ts";
+import type { JobRecords } from "../queues/worker.ts";
+import type { Deadline } from "../retries.ts";
+import { validatorOf } from "../typed/invalid-values.ts";
+import { isErasureMarker } from "./markers.ts";
+import type { Markable } from "./markers.ts";
 
 /** The options that every page has. */
 export interface PageOptions {

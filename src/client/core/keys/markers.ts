@@ -2,7 +2,7 @@
  * Finds stubs and the tombstones of erasures among the records of both clients. The rule is that of
  * common/api/cleaning/removal.ts, but a record over HTTP has no bytes to measure.
  */
-import { erasedHeader, removedHeader } from "../../../common/api/cleaning/removal.js";
+import { erasedHeader, removedHeader } from "../../../common/api/cleaning/removal.ts";
 
 /** The fields that show whether a record is a stub or an erasure's tombstone. */
 export interface Markable {

@@ -3,10 +3,10 @@
  *
  * Keys with unpaired surrogates are refused, because different keys would become equal in UTF-8.
  */
-import { withUnique } from "../../../common/api/queues/job-options.js";
-import { keyConditionsMax, searchOf } from "../../../common/api/keys/keys.js";
-import type { KeyCondition, KeyMatch, RecordMatch, Unique } from "../../../common/api/keys/keys.js";
-import { invalid } from "../errors.js";
+import { withUnique } from "../../../common/api/queues/job-options.ts";
+import { keyConditionsMax, searchOf } from "../../../common/api/keys/keys.ts";
+import type { KeyCondition, KeyMatch, RecordMatch, Unique } from "../../../common/api/keys/keys.ts";
+import { invalid } from "../errors.ts";
 
 /**
  * Keys with the offsets of their newest records, or `null` for a key that must have no records. The

@@ -2,16 +2,16 @@
  * The options of an append that both clients have, and their checks. A number that no node can take
  * is refused here, because it would fail on each try, and delay other appends.
  */
-import { ruleNames } from "../../../common/api/queues/job-options.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
-import type { JobFinish } from "../../../common/api/queues/queues.js";
-import { invalid } from "../errors.js";
-import type { Delay } from "../queues/delay.js";
-import type { AnyJob } from "../queues/job.js";
-import type { Deadline } from "../retries.js";
-import type { IfUnchanged } from "../keys/options.js";
-import { checkTimeout } from "./read-options.js";
-import { refuseUndefined } from "./undefined-options.js";
+import { ruleNames } from "../../../common/api/queues/job-options.ts";
+import type { CursorMove } from "../../../common/api/log-description.ts";
+import type { JobFinish } from "../../../common/api/queues/queues.ts";
+import { invalid } from "../errors.ts";
+import type { Delay } from "../queues/delay.ts";
+import type { AnyJob } from "../queues/job.ts";
+import type { Deadline } from "../retries.ts";
+import type { IfUnchanged } from "../keys/options.ts";
+import { checkTimeout } from "./read-options.ts";
+import { refuseUndefined } from "./undefined-options.ts";
 
 /**
  * How many members must have an append on disk before it is acknowledged: a majority of the voters,

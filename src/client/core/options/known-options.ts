@@ -2,11 +2,11 @@
  * The checks that all calls with options have in common. Unknown options are refused. Otherwise, a
  * call with a misspelt `expectedOffset` would append unconditionally.
  */
-import type { Clock } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { formatValue } from "../../../common/format-value.js";
-import type { Random } from "../../../common/random.js";
-import type { TraceOption } from "../active-trace.js";
+import type { Clock } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { formatValue } from "../../../common/format-value.ts";
+import type { Random } from "../../../common/random.ts";
+import type { TraceOption } from "../active-trace.ts";
 
 /** The options that both clients have. */
 export interface CommonOptions {

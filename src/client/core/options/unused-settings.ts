@@ -3,11 +3,11 @@
  *
  * Invariants: each value of a setting is compared once. No call waits or fails because of that.
  */
-import type { LogSettings } from "../../../common/api/log-description.js";
-import { settingNames } from "../../../common/api/log-settings.js";
-import type { SettingName } from "../../../common/api/log-settings.js";
-import type { Calls } from "../calls.js";
-import type { Deadline } from "../retries.js";
+import type { LogSettings } from "../../../common/api/log-description.ts";
+import { settingNames } from "../../../common/api/log-settings.ts";
+import type { SettingName } from "../../../common/api/log-settings.ts";
+import type { Calls } from "../calls.ts";
+import type { Deadline } from "../retries.ts";
 
 interface RequestedSetting {
   readonly name: SettingName;

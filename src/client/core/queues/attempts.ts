@@ -4,18 +4,18 @@
  * Invariants: each attempt ends once, whatever its handler does or throws. A handler that was told
  * to stop can't finish its job.
  */
-import { queueRanges } from "../../../common/api/queues/queues.js";
-import type { Clock } from "../../../common/clock.js";
-import { formatValue } from "../../../common/format-value.js";
-import { SmallSet } from "../../../common/small-map.js";
-import { newStorage } from "../async-storage.js";
-import { errorIn, messageIn } from "../error-context.js";
-import { hasCode, invalid } from "../errors.js";
-import { failureOf } from "./failure.js";
-import type { AnyJob, HeldJob } from "./job.js";
-import { GiveUp } from "./job.js";
-import type { Leases } from "./leases.js";
-import type { Prefetch } from "./prefetch.js";
+import { queueRanges } from "../../../common/api/queues/queues.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { formatValue } from "../../../common/format-value.ts";
+import { SmallSet } from "../../../common/small-map.ts";
+import { newStorage } from "../async-storage.ts";
+import { errorIn, messageIn } from "../error-context.ts";
+import { hasCode, invalid } from "../errors.ts";
+import { failureOf } from "./failure.ts";
+import type { AnyJob, HeldJob } from "./job.ts";
+import { GiveUp } from "./job.ts";
+import type { Leases } from "./leases.ts";
+import type { Prefetch } from "./prefetch.ts";
 
 export interface AttemptsParts<Job extends AnyJob> {
   readonly clock: Clock;

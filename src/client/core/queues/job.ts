@@ -4,19 +4,19 @@
  *
  * Invariant: no append is sent for a job whose lease the worker has given up.
  */
-import { unlessAborted } from "../../../common/abort.js";
-import { secondAfterAdvice } from "../../../common/api/transactions/atomic.js";
-import type { Failure, JobFinish } from "../../../common/api/queues/queues.js";
-import { queueRanges } from "../../../common/api/queues/queues.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { formatValue } from "../../../common/format-value.js";
-import { shareClass } from "../../../common/shared-class.js";
-import type { SmallSet } from "../../../common/small-map.js";
-import { errorIn, refusalIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
-import { closedError, hasCode, invalid } from "../errors.js";
-import { hideDelay } from "./delay.js";
+import { unlessAborted } from "../../../common/abort.ts";
+import { secondAfterAdvice } from "../../../common/api/transactions/atomic.ts";
+import type { Failure, JobFinish } from "../../../common/api/queues/queues.ts";
+import { queueRanges } from "../../../common/api/queues/queues.ts";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { formatValue } from "../../../common/format-value.ts";
+import { shareClass } from "../../../common/shared-class.ts";
+import type { SmallSet } from "../../../common/small-map.ts";
+import { errorIn, refusalIn } from "../error-context.ts";
+import type { Context } from "../error-context.ts";
+import { closedError, hasCode, invalid } from "../errors.ts";
+import { hideDelay } from "./delay.ts";
 
 /** The properties that a job has in both clients. */
 export interface AnyJob {

@@ -4,19 +4,19 @@
  * Invariants: one call settles jobs at a time, so the worker leaves only after its jobs are
  * settled. A lease stays until its settling is answered, or its time has passed.
  */
-import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues/queues.js";
-import { queueDefaults } from "../../../common/api/queues/settings.js";
-import { nextTurn } from "../../../common/callbacks.js";
-import type { Timer } from "../../../common/clock.js";
-import { SmallSet } from "../../../common/small-map.js";
-import type { Calls } from "../calls.js";
-import { errorIn } from "../error-context.js";
-import type { AnyJob, HeldJob, Outcome } from "./job.js";
-import { leaseLost } from "./job.js";
-import { ProgressSender } from "./progress.js";
-import type { ProgressParts } from "./progress.js";
-import type { WorkerContext } from "./worker-calls.js";
-import { retryUntilAnswered } from "./worker-calls.js";
+import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues/queues.ts";
+import { queueDefaults } from "../../../common/api/queues/settings.ts";
+import { nextTurn } from "../../../common/callbacks.ts";
+import type { Timer } from "../../../common/clock.ts";
+import { SmallSet } from "../../../common/small-map.ts";
+import type { Calls } from "../calls.ts";
+import { errorIn } from "../error-context.ts";
+import type { AnyJob, HeldJob, Outcome } from "./job.ts";
+import { leaseLost } from "./job.ts";
+import { ProgressSender } from "./progress.ts";
+import type { ProgressParts } from "./progress.ts";
+import type { WorkerContext } from "./worker-calls.ts";
+import { retryUntilAnswered } from "./worker-calls.ts";
 
 export interface LeasesParts<Job extends AnyJob> extends WorkerContext, ProgressParts {
   readonly onError: (error: unknown, job?: Job) => void;

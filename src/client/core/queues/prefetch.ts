@@ -8,8 +8,8 @@
  * With tenants, a worker never takes a job ahead, not even while it settles the slot's last one.
  * The leader would count both jobs as running, and so give the slot to another tenant.
  */
-import type { Taken } from "../../../common/api/queues/queues.js";
-import { queueRanges } from "../../../common/api/queues/queues.js";
+import type { Taken } from "../../../common/api/queues/queues.ts";
+import { queueRanges } from "../../../common/api/queues/queues.ts";
 
 /** A handler that ends within this time is quick. */
 const quickMs = 5;

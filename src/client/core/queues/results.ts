@@ -4,26 +4,26 @@
  * Invariant: a result is appended in the commit that finishes its job, so a job has at most one,
  * unless its queue is rewound.
  */
-import { eventIn } from "../../../common/api/queues/job-events.js";
-import { resultHeader } from "../../../common/api/queues/job-results.js";
-import type { QueueStatus } from "../../../common/api/queues/queues.js";
-import { present } from "../../../common/assert.js";
-import { sleep } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { CallOptions } from "../calls.js";
-import { checkFingerprint } from "../consumers/bookmark.js";
-import type { Fingerprint } from "../consumers/bookmark.js";
-import { hasCode, invalid } from "../errors.js";
-import { isStubMarker } from "../keys/markers.js";
-import type { Markable } from "../keys/markers.js";
-import type { RecordValue } from "../options/record-input.js";
-import { checkRecord, json } from "../options/record-input.js";
-import type { Deadline } from "../retries.js";
-import type { JobLog, PlainRecord } from "./job-log.js";
-import type { AnyJob, HeldJob } from "./job.js";
-import { GiveUp } from "./job.js";
-import { isTransient } from "./worker-calls.js";
-import type { StoreErrorHandlers } from "./worker.js";
+import { eventIn } from "../../../common/api/queues/job-events.ts";
+import { resultHeader } from "../../../common/api/queues/job-results.ts";
+import type { QueueStatus } from "../../../common/api/queues/queues.ts";
+import { present } from "../../../common/assert.ts";
+import { sleep } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { CallOptions } from "../calls.ts";
+import { checkFingerprint } from "../consumers/bookmark.ts";
+import type { Fingerprint } from "../consumers/bookmark.ts";
+import { hasCode, invalid } from "../errors.ts";
+import { isStubMarker } from "../keys/markers.ts";
+import type { Markable } from "../keys/markers.ts";
+import type { RecordValue } from "../options/record-input.ts";
+import { checkRecord, json } from "../options/record-input.ts";
+import type { Deadline } from "../retries.ts";
+import type { JobLog, PlainRecord } from "./job-log.ts";
+import type { AnyJob, HeldJob } from "./job.ts";
+import { GiveUp } from "./job.ts";
+import { isTransient } from "./worker-calls.ts";
+import type { StoreErrorHandlers } from "./worker.ts";
 
 /**
  * A log for job results, from the same client. It accepts `Result` values and returns `Stored`

@@ -4,13 +4,13 @@
  * Each try has a fresh request, because leases begin and end between tries, and count from the try
  * that is answered. Pauses stay short, because a new leader waits for every worker.
  */
-import type { In, Out } from "../../../common/api/operations.js";
-import { waitMsOf } from "../../../common/api/operations.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Calls } from "../calls.js";
-import { readRules, withRetries } from "../retries.js";
-import type { Deadline, Route } from "../retries.js";
-import { ServerRoute } from "../servers/route.js";
+import type { In, Out } from "../../../common/api/operations.ts";
+import { waitMsOf } from "../../../common/api/operations.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Calls } from "../calls.ts";
+import { readRules, withRetries } from "../retries.ts";
+import type { Deadline, Route } from "../retries.ts";
+import { ServerRoute } from "../servers/route.ts";
 
 export interface WorkerContext {
   readonly calls: Calls;

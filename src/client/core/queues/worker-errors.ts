@@ -2,13 +2,13 @@
  * Passes a worker's errors to its `onError`, or prints them. An outage fails all running jobs in
  * the same way, so those errors get one line instead of a stack for each job.
  */
-import { callSafely, printError } from "../../../common/callbacks.js";
-import type { Clock } from "../../../common/clock.js";
-import type { ProglogError } from "../../../common/errors.js";
-import { contextText, errorIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
-import { hasCode } from "../errors.js";
-import type { AnyJob } from "./job.js";
+import { callSafely, printError } from "../../../common/callbacks.ts";
+import type { Clock } from "../../../common/clock.ts";
+import type { ProglogError } from "../../../common/errors.ts";
+import { contextText, errorIn } from "../error-context.ts";
+import type { Context } from "../error-context.ts";
+import { hasCode } from "../errors.ts";
+import type { AnyJob } from "./job.ts";
 
 const outageCodes = [
   "unavailable",

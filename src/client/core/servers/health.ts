@@ -9,8 +9,8 @@
  * Invariants: of any list of servers, at least one isn't slow. A slow server gets reads again after
  * a pause, because only a read shows that it has recovered.
  */
-import { busyMemoryMs } from "../../../common/busy-signal.js";
-import type { Clock } from "../../../common/clock.js";
+import { busyMemoryMs } from "../../../common/busy-signal.ts";
+import type { Clock } from "../../../common/clock.ts";
 
 /** A slow answer counts for this long, plus its own latency. */
 const answerMemoryMs = 1000;

@@ -17,11 +17,11 @@
  * Invariants: requests to the same server share the probes. These end with the last request that
  * waits for them.
  */
-import { CallAbort, linkedAbort, onAbort, withTimeout } from "../../../common/abort.js";
-import { sleep } from "../../../common/clock.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import { hasCode, silent } from "../errors.js";
-import type { Health } from "./health.js";
+import { CallAbort, linkedAbort, onAbort, withTimeout } from "../../../common/abort.ts";
+import { sleep } from "../../../common/clock.ts";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import { hasCode, silent } from "../errors.ts";
+import type { Health } from "./health.ts";
 
 /** What any response from a node may show. */
 export interface ProbeResponse {

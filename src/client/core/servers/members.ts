@@ -14,21 +14,21 @@
  * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
  * the same cluster.
  */
-import { withTimeout } from "../../../common/abort.js";
-import type { ClusterStatus } from "../../../common/api/cluster-status.js";
-import { ProglogError } from "../../../common/errors.js";
-import { randomInteger } from "../../../common/random.js";
-import { isAddress } from "../../../wire/addresses.js";
-import { foreignClusterIn, isRefusal } from "../../../wire/call-errors.js";
-import type { ClientChannels } from "../../grpc/node-calls.js";
-import type { ServerInfo } from "../cluster-admin.js";
-import { foreignClusterWarning } from "../cluster-rules.js";
-import type { Ballot, CastBallot } from "../cluster-rules.js";
-import type { Deadline } from "../retries.js";
-import { lowest } from "./health.js";
-import type { ProbeResponse } from "./liveness-probe.js";
-import { ranks, Servers, unpingedIdleMs } from "./servers.js";
-import type { Need, ServersParts } from "./servers.js";
+import { withTimeout } from "../../../common/abort.ts";
+import type { ClusterStatus } from "../../../common/api/cluster-status.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { randomInteger } from "../../../common/random.ts";
+import { isAddress } from "../../../wire/addresses.ts";
+import { foreignClusterIn, isRefusal } from "../../../wire/call-errors.ts";
+import type { ClientChannels } from "../../grpc/node-calls.ts";
+import type { ServerInfo } from "../cluster-admin.ts";
+import { foreignClusterWarning } from "../cluster-rules.ts";
+import type { Ballot, CastBallot } from "../cluster-rules.ts";
+import type { Deadline } from "../retries.ts";
+import { lowest } from "./health.ts";
+import type { ProbeResponse } from "./liveness-probe.ts";
+import { ranks, Servers, unpingedIdleMs } from "./servers.ts";
+import type { Need, ServersParts } from "./servers.ts";
 
 /** The part of a node's status that the client uses. */
 export type ServerList = Pick<

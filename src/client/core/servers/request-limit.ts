@@ -17,11 +17,11 @@
  *
  * Invariants: requests of one kind start in order, and the kinds take turns.
  */
-import { onAbort } from "../../../common/abort.js";
-import type { Clock } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Outcome } from "../../../common/errors.js";
-import type { Health } from "./health.js";
+import { onAbort } from "../../../common/abort.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Outcome } from "../../../common/errors.ts";
+import type { Health } from "./health.ts";
 
 export const requestsMax = 384;
 

@@ -4,14 +4,14 @@
  *
  * Invariant: a request's timers start after its wait for a place, or the server would be blamed.
  */
-import { forwardAbort } from "../../../common/abort.js";
-import { ProglogError } from "../../../common/errors.js";
-import { setIdleTimer } from "../../../common/idle-timeout.js";
-import { silent } from "../errors.js";
-import { lateToken } from "../token.js";
-import type { TokenSource } from "../token.js";
-import { RequestLimit } from "./request-limit.js";
-import type { Servers } from "./servers.js";
+import { forwardAbort } from "../../../common/abort.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { setIdleTimer } from "../../../common/idle-timeout.ts";
+import { silent } from "../errors.ts";
+import { lateToken } from "../token.ts";
+import type { TokenSource } from "../token.ts";
+import { RequestLimit } from "./request-limit.ts";
+import type { Servers } from "./servers.ts";
 
 /** The limits of one request. */
 export interface RequestLimits {

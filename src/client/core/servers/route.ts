@@ -5,13 +5,13 @@
  * A read goes to one server after another, and pauses only once all have failed. Pauses stay short
  * for about as long as it takes to replace a crashed leader, and then double.
  */
-import type { ErrorCode, ProglogError } from "../../../common/errors.js";
-import { backoffMs } from "../../../common/random.js";
-import { isUnanswered, silent } from "../errors.js";
-import { readRules, withRetries } from "../retries.js";
-import type { Deadline, Route, Try } from "../retries.js";
-import type { Health } from "./health.js";
-import type { Servers } from "./servers.js";
+import type { ErrorCode, ProglogError } from "../../../common/errors.ts";
+import { backoffMs } from "../../../common/random.ts";
+import { isUnanswered, silent } from "../errors.ts";
+import { readRules, withRetries } from "../retries.ts";
+import type { Deadline, Route, Try } from "../retries.ts";
+import type { Health } from "./health.ts";
+import type { Servers } from "./servers.ts";
 
 /**
  * - `call` and `append` go to the leader, which saves a hop and knows the newest state.

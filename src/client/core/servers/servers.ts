@@ -7,24 +7,24 @@
  *
  * Invariant: a server that has failed is avoided, and used anyway if all others have failed too.
  */
-import { withTimeout } from "../../../common/abort.js";
-import type { Clock } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { ProglogErrorOptions } from "../../../common/errors.js";
-import { backoffMs } from "../../../common/random.js";
-import type { Random } from "../../../common/random.js";
-import { withoutUrlSecrets } from "../../../common/text/secret-text.js";
-import { KnownPosition } from "../appends/known-position.js";
-import { ClusterChoice } from "../cluster-choice.js";
-import type { ChoiceParts } from "../cluster-choice.js";
-import type { Ballot } from "../cluster-rules.js";
-import { isUnanswered, silent } from "../errors.js";
-import type { Deadline } from "../retries.js";
-import { lateToken } from "../token.js";
-import { UnreachedWarning } from "../unreached-warning.js";
-import { Health, lowest } from "./health.js";
-import { LivenessProbe } from "./liveness-probe.js";
-import type { LivenessProbeParts } from "./liveness-probe.js";
+import { withTimeout } from "../../../common/abort.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { ProglogErrorOptions } from "../../../common/errors.ts";
+import { backoffMs } from "../../../common/random.ts";
+import type { Random } from "../../../common/random.ts";
+import { withoutUrlSecrets } from "../../../common/text/secret-text.ts";
+import { KnownPosition } from "../appends/known-position.ts";
+import { ClusterChoice } from "../cluster-choice.ts";
+import type { ChoiceParts } from "../cluster-choice.ts";
+import type { Ballot } from "../cluster-rules.ts";
+import { isUnanswered, silent } from "../errors.ts";
+import type { Deadline } from "../retries.ts";
+import { lateToken } from "../token.ts";
+import { UnreachedWarning } from "../unreached-warning.ts";
+import { Health, lowest } from "./health.ts";
+import { LivenessProbe } from "./liveness-probe.ts";
+import type { LivenessProbeParts } from "./liveness-probe.ts";
 
 export interface ServersParts extends Omit<ChoiceParts<Ballot>, "servers"> {
   /** The addresses that the program has given, at least one. */

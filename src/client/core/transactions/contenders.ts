@@ -3,12 +3,12 @@
  * transaction that commits next (the "host") finds others here to share its commit (its "guests";
  * see commit-group.ts).
  */
-import type { Clock } from "../../../common/clock.js";
-import { restoreMsMin } from "../consumers/bookmark.js";
-import type { KeyReadOptions } from "../keys/key-stream.js";
-import { GuestReads, remoteCalls } from "./guest-reads.js";
-import type { ReadCall } from "./read-set.js";
-import { SharingBudget } from "./sharing-budget.js";
+import type { Clock } from "../../../common/clock.ts";
+import { restoreMsMin } from "../consumers/bookmark.ts";
+import type { KeyReadOptions } from "../keys/key-stream.ts";
+import { GuestReads, remoteCalls } from "./guest-reads.ts";
+import type { ReadCall } from "./read-set.ts";
+import { SharingBudget } from "./sharing-budget.ts";
 
 const guestsMax = 99;
 /** A host looks only at the head of a long queue. */

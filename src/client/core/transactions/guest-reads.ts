@@ -6,10 +6,10 @@
  * Invariant: a stored record that the function sees becomes a condition of the commit. So a
  * prefetched read may be outdated.
  */
-import type { KeyReadOptions, KeyState } from "../keys/key-stream.js";
-import type { OwnWrites } from "./own-writes.js";
-import { idOf, ReadSet } from "./read-set.js";
-import type { KeyHandle, ReadCall, ReadMethod } from "./read-set.js";
+import type { KeyReadOptions, KeyState } from "../keys/key-stream.ts";
+import type { OwnWrites } from "./own-writes.ts";
+import { idOf, ReadSet } from "./read-set.ts";
+import type { KeyHandle, ReadCall, ReadMethod } from "./read-set.ts";
 
 interface Prefetch extends ReadCall {
   readonly reads: ReadSet;

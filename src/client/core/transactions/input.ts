@@ -6,16 +6,16 @@
  * happen within that turn. So a conflict doesn't count as a failed append, and the cursor never
  * passes a record whose append failed earlier.
  */
-import { present } from "../../../common/assert.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { Gate, OpenAppends } from "../appends/append-order.js";
-import type { CallOptions, Calls } from "../calls.js";
-import { errorIn } from "../error-context.js";
-import type { LogLookup } from "../log-lookup.js";
-import type { AfterStep } from "../options/append-options.js";
-import { heldJobOf } from "../queues/job.js";
-import type { AnyJob, HeldJob } from "../queues/job.js";
-import type { Deadline } from "../retries.js";
+import { present } from "../../../common/assert.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Gate, OpenAppends } from "../appends/append-order.ts";
+import type { CallOptions, Calls } from "../calls.ts";
+import { errorIn } from "../error-context.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import type { AfterStep } from "../options/append-options.ts";
+import { heldJobOf } from "../queues/job.ts";
+import type { AnyJob, HeldJob } from "../queues/job.ts";
+import type { Deadline } from "../retries.ts";
 
 export class Input {
   /** Resolves with the cursor move or job completion, once the transaction may start. */

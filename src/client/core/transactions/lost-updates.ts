@@ -3,9 +3,9 @@
  * that has the key twice. The sign is two overlapping reads of the key, and later two writes
  * without a read between them. Updates that follow each other never look like that.
  */
-import { invalid } from "../errors.js";
-import { idOf } from "./read-set.js";
-import type { KeyHandle, ReadMethod } from "./read-set.js";
+import { invalid } from "../errors.ts";
+import { idOf } from "./read-set.ts";
+import type { KeyHandle, ReadMethod } from "./read-set.ts";
 
 /** The open reads of a key by method, and what has happened to it so far. */
 interface KeyUse extends Record<ReadMethod, number> {

@@ -8,15 +8,15 @@
  *   those fields throws, because the program could copy a placeholder into another record
  *   (ADR-0110).
  */
-import type { AtomicReceipt } from "../../../common/api/transactions/atomic.js";
-import { present } from "../../../common/assert.js";
-import { ProglogError } from "../../../common/errors.js";
-import type { AtomicWire } from "./atomic/atomic-producer.js";
-import { errorIn } from "../error-context.js";
-import type { KeyState } from "../keys/key-stream.js";
-import { isErasureMarker } from "../keys/markers.js";
-import { idOf } from "./read-set.js";
-import type { KeyHandle } from "./read-set.js";
+import type { AtomicReceipt } from "../../../common/api/transactions/atomic.ts";
+import { present } from "../../../common/assert.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { AtomicWire } from "./atomic/atomic-producer.ts";
+import { errorIn } from "../error-context.ts";
+import type { KeyState } from "../keys/key-stream.ts";
+import { isErasureMarker } from "../keys/markers.ts";
+import { idOf } from "./read-set.ts";
+import type { KeyHandle } from "./read-set.ts";
 
 type KeyRef = Pick<KeyHandle, "lookup" | "key">;
 /** Set if another transaction reads the write. It's called if that one uses a missing field. */

@@ -5,11 +5,11 @@
  * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one
  * (ADR-0110). It also shows which calls finish a transaction's work, and needn't queue (ADR-0122).
  */
-import { newStorage } from "../async-storage.js";
-import type { Storage } from "../async-storage.js";
-import type { Calls } from "../calls.js";
-import { messageIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
+import { newStorage } from "../async-storage.ts";
+import type { Storage } from "../async-storage.ts";
+import type { Calls } from "../calls.ts";
+import { messageIn } from "../error-context.ts";
+import type { Context } from "../error-context.ts";
 
 /** One run of a watched function. */
 interface Run {

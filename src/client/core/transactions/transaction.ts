@@ -2,9 +2,9 @@
  * The public types of transactions, for both clients. Logs and queues are typed structurally, so
  * that each call infers its types from the log or queue that it gets.
  */
-import type { BaseAppendOptions } from "../options/append-options.js";
-import type { RecordInput } from "../options/record-input.js";
-import type { Delay } from "../queues/delay.js";
+import type { BaseAppendOptions } from "../options/append-options.ts";
+import type { RecordInput } from "../options/record-input.ts";
+import type { Delay } from "../queues/delay.ts";
 
 /** Options of `transaction`. `CursorItem` is a record from a consumer with a cursor. */
 export interface BaseTransactionOptions<CursorItem> {

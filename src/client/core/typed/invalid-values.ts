@@ -5,13 +5,13 @@
  * Invariant: the consumer, and so its cursor, passes such a record only after `onInvalid` or
  * `onErased` has ended without an error.
  */
-import type { ProglogError } from "../../../common/errors.js";
-import { messageIn } from "../error-context.js";
-import { hasCode, invalid } from "../errors.js";
-import { isErasureMarker } from "../keys/markers.js";
-import type { Markable } from "../keys/markers.js";
-import type { LogLookup } from "../log-lookup.js";
-import type { JobRecords } from "../queues/worker.js";
+import type { ProglogError } from "../../../common/errors.ts";
+import { messageIn } from "../error-context.ts";
+import { hasCode, invalid } from "../errors.ts";
+import { isErasureMarker } from "../keys/markers.ts";
+import type { Markable } from "../keys/markers.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import type { JobRecords } from "../queues/worker.ts";
 
 /** A record of a typed log. */
 export type WithData<Item, Data> = Item & {

@@ -5,24 +5,24 @@
  * Invariant: without `onInvalid`, a consumer ends with an error at a record whose value is invalid.
  * The tombstone of an erasure has no value, so a consumer gives it to `onErased`, or else warns.
  */
-import type { ReadyOptions } from "../appends/workload.js";
-import { ProglogError } from "../../../common/errors.js";
-import { errorIn } from "../error-context.js";
-import type { Context } from "../error-context.js";
-import { invalid } from "../errors.js";
-import { failAppend } from "../keys/key-stream.js";
-import type { KeyTerms } from "../keys/key-stream.js";
-import { isErasureMarker, isStubMarker } from "../keys/markers.js";
-import type { Markable } from "../keys/markers.js";
-import type { Keyed } from "../keys/table.js";
-import { LogBase, partsOf } from "../log-base.js";
-import type { RecordTransport } from "../log-base.js";
-import type { LogLookup } from "../log-lookup.js";
-import { refuseUnknownOptions } from "../options/known-options.js";
-import type { JsonValue, RecordInput } from "../options/record-input.js";
-import { warnOfErasure } from "./invalid-values.js";
-import type { WithData } from "./invalid-values.js";
-import type { Values } from "./values.js";
+import type { ReadyOptions } from "../appends/workload.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { errorIn } from "../error-context.ts";
+import type { Context } from "../error-context.ts";
+import { invalid } from "../errors.ts";
+import { failAppend } from "../keys/key-stream.ts";
+import type { KeyTerms } from "../keys/key-stream.ts";
+import { isErasureMarker, isStubMarker } from "../keys/markers.ts";
+import type { Markable } from "../keys/markers.ts";
+import type { Keyed } from "../keys/table.ts";
+import { LogBase, partsOf } from "../log-base.ts";
+import type { RecordTransport } from "../log-base.ts";
+import type { LogLookup } from "../log-lookup.ts";
+import { refuseUnknownOptions } from "../options/known-options.ts";
+import type { JsonValue, RecordInput } from "../options/record-input.ts";
+import { warnOfErasure } from "./invalid-values.ts";
+import type { WithData } from "./invalid-values.ts";
+import type { Values } from "./values.ts";
 
 export type { WithData };
 

@@ -5,9 +5,9 @@
  */
 import { crc32 } from "node:zlib";
 
-import { endOffsetOf } from "../../../common/api/gapped-batch.js";
-import { isStub } from "../../../common/api/cleaning/removal.js";
-import { ProglogError } from "../../../common/errors.js";
+import { endOffsetOf } from "../../../common/api/gapped-batch.ts";
+import { isStub } from "../../../common/api/cleaning/removal.ts";
+import { ProglogError } from "../../../common/errors.ts";
 import {
   cutOut,
   decodeFrom,
@@ -16,10 +16,10 @@ import {
   offsetOf,
   timestampOf,
   valuePosition,
-} from "../../../common/record.js";
-import type { LogRecord, RecordBatch } from "../../../common/record.js";
-import type { Fingerprint } from "../../core/consumers/bookmark.js";
-import type { BatchFormat } from "../../core/consumers/read-source.js";
+} from "../../../common/record.ts";
+import type { LogRecord, RecordBatch } from "../../../common/record.ts";
+import type { Fingerprint } from "../../core/consumers/bookmark.ts";
+import type { BatchFormat } from "../../core/consumers/read-source.ts";
 
 export const batchFormat: BatchFormat<RecordBatch> = {
   endOf: endOffsetOf,

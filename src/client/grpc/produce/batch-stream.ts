@@ -4,13 +4,13 @@
  * No frame is sent before the node has accepted the stream. So if the node refuses the stream, no
  * frame was applied. This class doesn't retry, because only the producer knows what is safe.
  */
-import type { Clock, Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { fromServiceError, maskForeignCluster } from "../../../wire/call-errors.js";
-import { describedError } from "../../../wire/described-error.js";
-import { separate } from "../../../wire/log-codec.js";
-import type { BatchRequest, BatchResponse, Multiplexed } from "../../../wire/log-codec.js";
-import type { ProduceBatchCall, RecordCalls } from "../node-calls.js";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { fromServiceError, maskForeignCluster } from "../../../wire/call-errors.ts";
+import { describedError } from "../../../wire/described-error.ts";
+import { separate } from "../../../wire/log-codec.ts";
+import type { BatchRequest, BatchResponse, Multiplexed } from "../../../wire/log-codec.ts";
+import type { ProduceBatchCall, RecordCalls } from "../node-calls.ts";
 
 /** Callbacks of a stream. None is called after `ended` or after `drop()`. */
 export interface StreamListener {

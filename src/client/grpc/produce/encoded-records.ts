@@ -2,10 +2,10 @@
  * Encodes the records of calls one after the other in large buffers. So an append that combines
  * thousands of calls doesn't have to copy their records again.
  */
-import { present } from "../../../common/assert.js";
-import { checkEncodable, writeRecord } from "../../../common/record.js";
-import type { NewContent } from "../../../common/record.js";
-import type { Encoder } from "../../core/appends/backlog.js";
+import { present } from "../../../common/assert.ts";
+import { checkEncodable, writeRecord } from "../../../common/record.ts";
+import type { NewContent } from "../../../common/record.ts";
+import type { Encoder } from "../../core/appends/backlog.ts";
 
 /** Largest buffer, unless the records of a single call are larger. */
 const bufferBytesMax = 256 * 1024;

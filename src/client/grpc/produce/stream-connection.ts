@@ -2,27 +2,27 @@
  * One producer's use of the shared stream to a node. core/appends/sender.ts decides when it's
  * opened, and what follows a failure.
  */
-import type { SeriesResult } from "../../../common/api/series.js";
-import { ProglogError } from "../../../common/errors.js";
-import { SmallMap } from "../../../common/small-map.js";
-import { fromProduceError } from "../../../wire/described-error.js";
-import type { BatchResponse } from "../../../wire/log-codec.js";
-import { tracesOfCalls } from "../../core/active-trace.js";
-import type { BatchReceipt } from "../../core/appends/append-call.js";
-import type { Connection, ConnectionListener } from "../../core/appends/sender.js";
-import type { LogLookup } from "../../core/log-lookup.js";
-import { copiesMs } from "../../core/producer-pool.js";
-import { overdueMs } from "../../core/servers/liveness-probe.js";
-import type { Watch } from "../../core/servers/liveness-probe.js";
-import type { Members } from "../../core/servers/members.js";
-import { whichLog } from "../log-channels.js";
-import type { ClientChannels } from "../node-calls.js";
-import type { ResolvedOptions } from "../options.js";
-import type { StreamListener } from "./batch-stream.js";
-import { joinRecords } from "./encoded-records.js";
-import { requestOf } from "./produce-call.js";
-import type { ProduceBatch, ProduceCall } from "./produce-call.js";
-import type { SharedStream } from "./shared-streams.js";
+import type { SeriesResult } from "../../../common/api/series.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { SmallMap } from "../../../common/small-map.ts";
+import { fromProduceError } from "../../../wire/described-error.ts";
+import type { BatchResponse } from "../../../wire/log-codec.ts";
+import { tracesOfCalls } from "../../core/active-trace.ts";
+import type { BatchReceipt } from "../../core/appends/append-call.ts";
+import type { Connection, ConnectionListener } from "../../core/appends/sender.ts";
+import type { LogLookup } from "../../core/log-lookup.ts";
+import { copiesMs } from "../../core/producer-pool.ts";
+import { overdueMs } from "../../core/servers/liveness-probe.ts";
+import type { Watch } from "../../core/servers/liveness-probe.ts";
+import type { Members } from "../../core/servers/members.ts";
+import { whichLog } from "../log-channels.ts";
+import type { ClientChannels } from "../node-calls.ts";
+import type { ResolvedOptions } from "../options.ts";
+import type { StreamListener } from "./batch-stream.ts";
+import { joinRecords } from "./encoded-records.ts";
+import { requestOf } from "./produce-call.ts";
+import type { ProduceBatch, ProduceCall } from "./produce-call.ts";
+import type { SharedStream } from "./shared-streams.ts";
 
 export interface StreamParts {
   readonly limits: ResolvedOptions;

@@ -2,15 +2,15 @@
  * Encodes and sends the atomic appends of a client over gRPC.
  * core/transactions/atomic/atomic-producer.ts handles the retries.
  */
-import { decodeFrom, encodeRecords } from "../../../common/record.js";
-import type { AtomicWire } from "../../core/transactions/atomic/atomic-producer.js";
-import { CursorRecord } from "../../core/cursors/cursor-record.js";
-import { withDelay } from "../../core/queues/delay.js";
-import type { ResolvedOptions } from "../options.js";
-import { ConsumedRecord } from "../record.js";
-import { AtomicRequests } from "./atomic-requests.js";
-import { checkInput, contentOfInput } from "../produce/producer.js";
-import type { GrpcTransport } from "../transport.js";
+import { decodeFrom, encodeRecords } from "../../../common/record.ts";
+import type { AtomicWire } from "../../core/transactions/atomic/atomic-producer.ts";
+import { CursorRecord } from "../../core/cursors/cursor-record.ts";
+import { withDelay } from "../../core/queues/delay.ts";
+import type { ResolvedOptions } from "../options.ts";
+import { ConsumedRecord } from "../record.ts";
+import { AtomicRequests } from "./atomic-requests.ts";
+import { checkInput, contentOfInput } from "../produce/producer.ts";
+import type { GrpcTransport } from "../transport.ts";
 
 export function atomicOverGrpc(
   transport: GrpcTransport,

@@ -2,8 +2,8 @@
  * The API types that describe Kafka's topics and consumer groups. A topic is made of logs, and a
  * group's offsets are cursors. These types show each of them as one thing.
  */
-import { partitionName } from "../log-description.js";
-import type { CursorDescription, LogDescription, LogSettings } from "../log-description.js";
+import { partitionName } from "../log-description.ts";
+import type { CursorDescription, LogDescription, LogSettings } from "../log-description.ts";
 
 /** Describes a topic, as GET /topics/{name} does. Every log belongs to one. */
 export interface TopicDescription extends Pick<LogDescription, "name" | "id" | keyof LogSettings> {

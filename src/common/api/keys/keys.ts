@@ -3,7 +3,7 @@
  *
  * Keys work only in a log that keeps an index by key (the setting `keys`), except in a search.
  */
-import { ProglogError } from "../../errors.js";
+import { ProglogError } from "../../errors.ts";
 
 /** The records to return: those with one key, or those whose keys start with a prefix. */
 export type KeyMatch = (

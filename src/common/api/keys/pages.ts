@@ -2,7 +2,7 @@
  * The requests and responses for paginating a log's keys, and one key's history.
  * Both need a log that keeps an index by key.
  */
-import type { JobRecord } from "../queues/queues.js";
+import type { JobRecord } from "../queues/queues.ts";
 
 /** How many records a page may have. */
 export const pageLimit = { minimum: 1, maximum: 1000, default: 100 } as const;

@@ -10,9 +10,9 @@ import {
   recordHeaderBytes,
   textBytesAt,
   valuePosition,
-} from "../../record.js";
-import type { Steps } from "../../work-budget.js";
-import type { RecordMatch } from "./keys.js";
+} from "../../record.ts";
+import type { Steps } from "../../work-budget.ts";
+import type { RecordMatch } from "./keys.ts";
 
 /** The most bytes that are searched in one step, and their cost in the units of `WorkBudget`. */
 const windowBytes = 128 * 1024;

@@ -2,9 +2,9 @@
  * Computes the wait and run times of a job's attempts from its events, for the CLI and the
  * dashboard. Browsers load this file, so it must never import a module of Node.
  */
-import type { JobEvent } from "./job-events.js";
-import { resultHeader } from "./job-results.js";
-import type { JobRecord } from "./queues.js";
+import type { JobEvent } from "./job-events.ts";
+import { resultHeader } from "./job-results.ts";
+import type { JobRecord } from "./queues.ts";
 
 /** A time is null if the events don't tell it. */
 export interface AttemptTimes {

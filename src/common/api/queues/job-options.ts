@@ -2,11 +2,11 @@
  * The options of a single job, which travel as headers of its record, and the condition that makes
  * its key an id (ADR-0082). An invalid option is refused, but an invalid header is ignored.
  */
-import { ProglogError } from "../../errors.js";
-import { millisecondsHint } from "../../text/duration.js";
-import type { KeyCondition, Unique } from "../keys/keys.js";
-import type { Priority } from "./queues.js";
-import { priorities, queueRanges } from "./queues.js";
+import { ProglogError } from "../../errors.ts";
+import { millisecondsHint } from "../../text/duration.ts";
+import type { KeyCondition, Unique } from "../keys/keys.ts";
+import type { Priority } from "./queues.ts";
+import { priorities, queueRanges } from "./queues.ts";
 
 /** What a job can have of its own. It holds in every queue of the log. */
 export interface JobRules {

@@ -2,8 +2,8 @@
  * Refuses the times of jobs and schedules that are valid, but almost never mean what they seem to.
  * Clients and nodes both check them. Browsers load this file.
  */
-import { ProglogError } from "../../errors.js";
-import type { ScheduleRule } from "./schedules.js";
+import { ProglogError } from "../../errors.ts";
+import type { ScheduleRule } from "./schedules.ts";
 
 /** This is in 1973. As a number of seconds, it would be thousands of years from now. */
 const secondsBelow = 1e11;

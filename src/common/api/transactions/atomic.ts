@@ -2,11 +2,11 @@
  * An append to several logs, of which all parts are applied or none: its request, its answer, and
  * the checks that clients and servers share. Browsers load this file.
  */
-import { ProglogError } from "../../errors.js";
-import { keyConditionsMax } from "../keys/keys.js";
-import type { KeyCondition } from "../keys/keys.js";
-import type { CursorMove } from "../log-description.js";
-import type { JobFinish } from "../queues/queues.js";
+import { ProglogError } from "../../errors.ts";
+import { keyConditionsMax } from "../keys/keys.ts";
+import type { KeyCondition } from "../keys/keys.ts";
+import type { CursorMove } from "../log-description.ts";
+import type { JobFinish } from "../queues/queues.ts";
 
 /** Maximum number of parts. */
 export const atomicPartsMax = 100;

@@ -5,10 +5,10 @@
  *     blocks: u32 size, whose top bit means "not compressed"; the bytes; a checksum if flagged
  *     u32 0, and a checksum if flagged
  */
-import type { Steps } from "../../../common/work-budget.js";
-import { malformed } from "../bytes.js";
-import type { Sink, Source } from "../bytes.js";
-import { decodeWork, stepBytes } from "./step.js";
+import type { Steps } from "../../../common/work-budget.ts";
+import { malformed } from "../bytes.ts";
+import type { Sink, Source } from "../bytes.ts";
+import { decodeWork, stepBytes } from "./step.ts";
 
 const magic = 0x184d2204;
 const flags = { blockChecksum: 0x10, size: 0x08, checksum: 0x04 } as const;

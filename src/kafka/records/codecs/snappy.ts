@@ -5,10 +5,10 @@
  * A block is its decompressed size as a varint, and then elements. The low two bits of an element's
  * first byte say whether it is a literal, or a match with a distance of 1, 2 or 4 bytes.
  */
-import type { Steps } from "../../../common/work-budget.js";
-import { malformed } from "../bytes.js";
-import type { Sink, Source } from "../bytes.js";
-import { decodeWork, stepBytes } from "./step.js";
+import type { Steps } from "../../../common/work-budget.ts";
+import { malformed } from "../bytes.ts";
+import type { Sink, Source } from "../bytes.ts";
+import { decodeWork, stepBytes } from "./step.ts";
 
 const magic = Buffer.from("\x82SNAPPY\0", "latin1");
 const headerBytes = 16;

@@ -10,9 +10,9 @@
  */
 import { Cron } from "croner";
 
-import type { ScheduleRule } from "../../../common/api/queues/schedules.js";
-import { everyMsRange } from "../../../common/api/queues/schedules.js";
-import { invalid } from "../../../common/errors.js";
+import type { ScheduleRule } from "../../../common/api/queues/schedules.ts";
+import { everyMsRange } from "../../../common/api/queues/schedules.ts";
+import { invalid } from "../../../common/errors.ts";
 
 const hourMs = 3_600_000;
 /** No zone changes its offset twice within this time, and no offset is larger. */

@@ -5,16 +5,16 @@
  * can be retried after any error, by this leader or the next. The append advances the schedule to
  * its first planned time in the future, so one run replaces all that were missed in an outage.
  */
-import { scheduledAtHeader } from "../../../common/api/queues/schedules.js";
-import type { Clock, Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { Heap } from "../../heap.js";
-import { decodeRecord, encodeRecords } from "../../../common/record.js";
-import type { Logger } from "../../../observability/logger.js";
-import type { Replica } from "../../../replica/replica.js";
-import type { ScheduleRow } from "../../../storage/checkpoint/rows.js";
-import type { ReplicatedLogs } from "../../logs/replicated-logs.js";
-import type { Rules } from "./rules.js";
+import { scheduledAtHeader } from "../../../common/api/queues/schedules.ts";
+import type { Clock, Timer } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { Heap } from "../../heap.ts";
+import { decodeRecord, encodeRecords } from "../../../common/record.ts";
+import type { Logger } from "../../../observability/logger.ts";
+import type { Replica } from "../../../replica/replica.ts";
+import type { ScheduleRow } from "../../../storage/checkpoint/rows.ts";
+import type { ReplicatedLogs } from "../../logs/replicated-logs.ts";
+import type { Rules } from "./rules.ts";
 
 export interface RunnerParts {
   readonly replica: Replica;

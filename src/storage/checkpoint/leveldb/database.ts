@@ -8,13 +8,13 @@
  * `CURRENT` names the manifest. The manifest lists the tables, and names the oldest write-ahead log
  * that isn't in a table yet. Any other file is left over from a crash.
  */
-import { DamageError } from "../../damage.js";
-import { readWholeFile } from "../../disk/disk.js";
-import type { Disk } from "../../disk/disk.js";
-import { Fields } from "./encoding.js";
-import type { Change } from "./encoding.js";
-import { damagedRecord, readLogFile } from "./log-file.js";
-import { readTableFile } from "./table-file.js";
+import { DamageError } from "../../damage.ts";
+import { readWholeFile } from "../../disk/disk.ts";
+import type { Disk } from "../../disk/disk.ts";
+import { Fields } from "./encoding.ts";
+import type { Change } from "./encoding.ts";
+import { damagedRecord, readLogFile } from "./log-file.ts";
+import { readTableFile } from "./table-file.ts";
 
 /** The kinds of fields in the manifest's records. */
 const tags = {

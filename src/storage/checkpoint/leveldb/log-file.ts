@@ -10,8 +10,8 @@
  *
  * Each record is synced before the next one is written, so only the last one can be torn.
  */
-import { DamageError } from "../../damage.js";
-import { maskedChecksum } from "./encoding.js";
+import { DamageError } from "../../damage.ts";
+import { maskedChecksum } from "./encoding.ts";
 
 const blockBytes = 32 * 1024;
 const headerBytes = 7;

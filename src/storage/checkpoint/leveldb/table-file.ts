@@ -7,9 +7,9 @@
  * A handle is a position and a size, as varints. The values of both indexes are handles: those of
  * filters, and those of data blocks. A data block's key ends with u8 kind and u56 sequence.
  */
-import { DamageError } from "../../damage.js";
-import { Fields, maskedChecksum } from "./encoding.js";
-import type { Change } from "./encoding.js";
+import { DamageError } from "../../damage.ts";
+import { Fields, maskedChecksum } from "./encoding.ts";
+import type { Change } from "./encoding.ts";
 
 const footerBytes = 48;
 const trailerBytes = 5;

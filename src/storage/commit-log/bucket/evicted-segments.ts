@@ -4,16 +4,16 @@
  * Such a segment keeps its file until a durable checkpoint says that it's evicted. After that,
  * readers get its object (remote-segments.ts).
  */
-import type { ByteRange } from "../../bucket/bucket.js";
-import { removeIfThere } from "../../disk/disk.js";
-import type { Disk } from "../../disk/disk.js";
-import { segmentWith } from "../obsolete-files.js";
-import { readFile } from "../segment-check.js";
-import type { SegmentReplacer } from "../segment-replacement.js";
-import { filesOf, isEvicted, ordinalFrom } from "../segment.js";
-import type { Segment, SegmentId } from "../segment.js";
-import type { OpenSegments } from "../shared-resources.js";
-import type { StoredRef, TimeMark } from "./remote-segments.js";
+import type { ByteRange } from "../../bucket/bucket.ts";
+import { removeIfThere } from "../../disk/disk.ts";
+import type { Disk } from "../../disk/disk.ts";
+import { segmentWith } from "../obsolete-files.ts";
+import { readFile } from "../segment-check.ts";
+import type { SegmentReplacer } from "../segment-replacement.ts";
+import { filesOf, isEvicted, ordinalFrom } from "../segment.ts";
+import type { Segment, SegmentId } from "../segment.ts";
+import type { OpenSegments } from "../shared-resources.ts";
+import type { StoredRef, TimeMark } from "./remote-segments.ts";
 
 export interface EvictedSegmentsParts {
   readonly disk: Disk;

@@ -2,10 +2,10 @@
  * The interface through which a commit log reads evicted segments from their objects.
  * storage/bucket implements it.
  */
-import type { ByteRange } from "../../bucket/bucket.js";
-import type { StoredBytes } from "../segment-bytes.js";
-import type { SparseIndex } from "../sparse-index.js";
-import type { SegmentRef, StoredSegment } from "../segment-ref.js";
+import type { ByteRange } from "../../bucket/bucket.ts";
+import type { StoredBytes } from "../segment-bytes.ts";
+import type { SparseIndex } from "../sparse-index.ts";
+import type { SegmentRef, StoredSegment } from "../segment-ref.ts";
 
 export type StoredRef = SegmentRef & { readonly stored: StoredSegment };
 

@@ -19,13 +19,13 @@
  */
 import { crc32 } from "node:zlib";
 
-import { assert } from "../../../common/assert.js";
-import { holeOf } from "../../../common/holes.js";
-import { isHole, nextRecordPosition } from "../../../common/record.js";
-import type { RecordBatch } from "../../../common/record.js";
-import { allocateFrame, frameBody, frameHeaderBytes, frameKinds, sealFrame } from "../../frame.js";
-import type { LocatedFrame, SegmentId } from "../segment.js";
-import { SparseIndex } from "../sparse-index.js";
+import { assert } from "../../../common/assert.ts";
+import { holeOf } from "../../../common/holes.ts";
+import { isHole, nextRecordPosition } from "../../../common/record.ts";
+import type { RecordBatch } from "../../../common/record.ts";
+import { allocateFrame, frameBody, frameHeaderBytes, frameKinds, sealFrame } from "../../frame.ts";
+import type { LocatedFrame, SegmentId } from "../segment.ts";
+import { SparseIndex } from "../sparse-index.ts";
 
 /** A segment spans at most this many offsets, because frames and indexes count them in 32 bits. */
 export const spanMax = 2 ** 32 - 1;

@@ -6,10 +6,10 @@
  * until an operator gives those up (ADR-0063). It has every other record, and may therefore be
  * longer than its entry says: the header after a gap may be larger than what is lost.
  */
-import type { RecordBatch } from "../../../common/record.js";
-import { batchesIn, CompactedFrames, removedBy } from "./compacted-frames.js";
-import type { Segment, SegmentRef } from "../segment.js";
-import { intactFrames, readableOf } from "../salvage.js";
+import type { RecordBatch } from "../../../common/record.ts";
+import { batchesIn, CompactedFrames, removedBy } from "./compacted-frames.ts";
+import type { Segment, SegmentRef } from "../segment.ts";
+import { intactFrames, readableOf } from "../salvage.ts";
 
 /** @returns The bytes of the new file; undefined if no old frame is damaged. @throws DiskError */
 export async function salvageRewrite(

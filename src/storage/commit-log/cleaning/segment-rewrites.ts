@@ -9,23 +9,23 @@
  * node without peers salvages the intact records instead. A full disk only causes a delay. Any
  * other error is fatal.
  */
-import { sleep } from "../../../common/clock.js";
-import type { Clock } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
-import { DamageError } from "../../damage.js";
-import { DiskError, removeIfThere, replaceFile, syncFile, writeAll } from "../../disk/disk.js";
-import type { Disk, DiskFile } from "../../disk/disk.js";
-import { EntryError } from "../../entry-error.js";
-import { CompactedFrames, removedBy } from "./compacted-frames.js";
-import { writeCompressed } from "../compressed-file.js";
-import type { CompressBlocks, CompressedSource } from "../compressed-file.js";
-import { salvageRewrite } from "./failed-rewrite.js";
-import { salvagedBatches } from "../salvage.js";
-import type { StoredSegment } from "../segment-ref.js";
-import { batchesOfSegment } from "../segment-reader.js";
-import type { Segment, SegmentRef } from "../segment.js";
-import type { SparseIndex } from "../sparse-index.js";
-import type { WriteBehindOptions, WriteLoad } from "../write-behind.js";
+import { sleep } from "../../../common/clock.ts";
+import type { Clock } from "../../../common/clock.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import { DamageError } from "../../damage.ts";
+import { DiskError, removeIfThere, replaceFile, syncFile, writeAll } from "../../disk/disk.ts";
+import type { Disk, DiskFile } from "../../disk/disk.ts";
+import { EntryError } from "../../entry-error.ts";
+import { CompactedFrames, removedBy } from "./compacted-frames.ts";
+import { writeCompressed } from "../compressed-file.ts";
+import type { CompressBlocks, CompressedSource } from "../compressed-file.ts";
+import { salvageRewrite } from "./failed-rewrite.ts";
+import { salvagedBatches } from "../salvage.ts";
+import type { StoredSegment } from "../segment-ref.ts";
+import { batchesOfSegment } from "../segment-reader.ts";
+import type { Segment, SegmentRef } from "../segment.ts";
+import type { SparseIndex } from "../sparse-index.ts";
+import type { WriteBehindOptions, WriteLoad } from "../write-behind.ts";
 
 /** Replaces adjacent sealed segments with one that lacks some of their records. */
 export interface Rewrite {

@@ -14,12 +14,12 @@
  */
 import { crc32 } from "node:zlib";
 
-import { DiskError, removeIfThere, writeAll } from "../../disk/disk.js";
-import type { Disk, DiskFile } from "../../disk/disk.js";
-import type { CachedPages, PageCache } from "../../page-cache.js";
-import type { IndexedSegment } from "../sparse-index.js";
-import { entryUpTo, pieceIn, rowBytes } from "./piece-table.js";
-import type { Piece, PieceTable } from "./piece-table.js";
+import { DiskError, removeIfThere, writeAll } from "../../disk/disk.ts";
+import type { Disk, DiskFile } from "../../disk/disk.ts";
+import type { CachedPages, PageCache } from "../../page-cache.ts";
+import type { IndexedSegment } from "../sparse-index.ts";
+import { entryUpTo, pieceIn, rowBytes } from "./piece-table.ts";
+import type { Piece, PieceTable } from "./piece-table.ts";
 
 const version = 1;
 const identityBytes = 24;

@@ -5,11 +5,11 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { RecordBatch } from "../../../common/record.js";
-import { frameBytesOf, isStoredBodyValid, readHeader, skipFramesBelow } from "../../frame.js";
-import { batchesIn } from "../cleaning/compacted-frames.js";
-import { isFrameOf } from "../segment.js";
-import type { Segment } from "../segment.js";
+import type { RecordBatch } from "../../../common/record.ts";
+import { frameBytesOf, isStoredBodyValid, readHeader, skipFramesBelow } from "../../frame.ts";
+import { batchesIn } from "../cleaning/compacted-frames.ts";
+import { isFrameOf } from "../segment.ts";
+import type { Segment } from "../segment.ts";
 
 /** @returns Batches from the one that has the offset; none if whole frames have to be read. */
 export async function readPiece(

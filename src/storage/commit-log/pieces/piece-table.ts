@@ -15,10 +15,10 @@
  */
 import { crc32 } from "node:zlib";
 
-import { crc32Combine } from "../../crc32-combine.js";
-import { frameBody, frameHeaderBytes, frameKinds } from "../../frame.js";
-import type { FrameHeader } from "../../frame.js";
-import { cutsOf, pieceBytes } from "../../record-cuts.js";
+import { crc32Combine } from "../../crc32-combine.ts";
+import { frameBody, frameHeaderBytes, frameKinds } from "../../frame.ts";
+import type { FrameHeader } from "../../frame.ts";
+import { cutsOf, pieceBytes } from "../../record-cuts.ts";
 
 export const rowBytes = 20;
 const wholeFrames = -1;

@@ -6,12 +6,12 @@
  */
 import type { ServiceError } from "@grpc/grpc-js";
 
-import type { Producer } from "../../../simulation/history/history.js";
-import { ask, problemOf } from "../../../support/cluster/http-client.js";
-import type { Answer, AskOptions } from "../../../support/cluster/http-client.js";
-import { detailsOf } from "../../../support/cluster/rpc-client.js";
-import type { Message } from "../../../support/cluster/rpc-client.js";
-import type { ProxiedNode } from "./proxies.js";
+import type { Producer } from "../../../simulation/history/history.ts";
+import { ask, problemOf } from "../../../support/cluster/http-client.ts";
+import type { Answer, AskOptions } from "../../../support/cluster/http-client.ts";
+import { detailsOf } from "../../../support/cluster/rpc-client.ts";
+import type { Message } from "../../../support/cluster/rpc-client.ts";
+import type { ProxiedNode } from "./proxies.ts";
 
 /** How long a node may wait for the commit before it answers that the outcome is unknown. */
 const commitTimeoutMs = 2_000;

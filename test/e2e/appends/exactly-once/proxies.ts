@@ -5,10 +5,10 @@
  * A node advertises its HTTP proxy, so a client that is redirected to the leader uses the proxy
  * too.
  */
-import type { NodeProcess, TestCluster } from "../../../support/cluster/harness.js";
-import { freePort } from "../../../support/cluster/ports.js";
-import { StubClient, ownProto } from "../../../support/cluster/rpc-client.js";
-import { TcpProxy } from "../../../support/cluster/tcp-proxy.js";
+import type { NodeProcess, TestCluster } from "../../../support/cluster/harness.ts";
+import { freePort } from "../../../support/cluster/ports.ts";
+import { StubClient, ownProto } from "../../../support/cluster/rpc-client.ts";
+import { TcpProxy } from "../../../support/cluster/tcp-proxy.ts";
 
 const out = { direction: "out" } as const;
 

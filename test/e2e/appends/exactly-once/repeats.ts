@@ -4,12 +4,12 @@
  */
 import { expect } from "vitest";
 
-import { until } from "../../../support/cluster/poll.js";
-import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
-import type { Append, Outcome } from "./append.js";
-import type { ProxiedNode } from "./proxies.js";
-import { rememberedCount, textOf } from "./workload.js";
-import type { SettledAppend } from "./workload.js";
+import { until } from "../../../support/cluster/poll.ts";
+import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.ts";
+import type { Append, Outcome } from "./append.ts";
+import type { ProxiedNode } from "./proxies.ts";
+import { rememberedCount, textOf } from "./workload.ts";
+import type { SettledAppend } from "./workload.ts";
 
 /** How many appends are checked at the same time. */
 const atOnce = 8;

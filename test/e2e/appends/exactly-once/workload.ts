@@ -11,12 +11,12 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { HistoryRecorder } from "../../../simulation/history/history.js";
-import type { Chance } from "../../../simulation/history/random.js";
-import { briefly, until } from "../../../support/cluster/poll.js";
-import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.js";
-import type { Append, Form, Identity, Outcome, Told } from "./append.js";
-import type { ProxiedNode } from "./proxies.js";
+import { HistoryRecorder } from "../../../simulation/history/history.ts";
+import type { Chance } from "../../../simulation/history/random.ts";
+import { briefly, until } from "../../../support/cluster/poll.ts";
+import { askOutcome, formsOf, historyProducer, nameOf, send } from "./append.ts";
+import type { Append, Form, Identity, Outcome, Told } from "./append.ts";
+import type { ProxiedNode } from "./proxies.ts";
 
 const copyCount = 4;
 /** How many sequences of one producer nodes remember. */

@@ -2,12 +2,12 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { textOf } from "../../../simulation/history/history.js";
-import type { FinalLog, History } from "../../../simulation/history/history.js";
-import type { DiaryLine } from "../../../support/cluster/faults.js";
-import type { NodeProcess, TestCluster } from "../../../support/cluster/harness.js";
-import { readAll } from "../../../support/cluster/http-client.js";
-import { nameOfMessage } from "./messages.js";
+import { textOf } from "../../../simulation/history/history.ts";
+import type { FinalLog, History } from "../../../simulation/history/history.ts";
+import type { DiaryLine } from "../../../support/cluster/faults.ts";
+import type { NodeProcess, TestCluster } from "../../../support/cluster/harness.ts";
+import { readAll } from "../../../support/cluster/http-client.ts";
+import { nameOfMessage } from "./messages.ts";
 
 /**
  * Reads the records of these nodes, after the clients have ended. An append that has timed out may

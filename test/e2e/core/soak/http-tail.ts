@@ -1,9 +1,9 @@
 /**
  * Follows a node's log over HTTP, as newline-delimited JSON or as server-sent events.
  */
-import { exchange } from "../../../support/cluster/http-client.js";
-import type { NamedRecord } from "./log-stub.js";
-import { nameOfMessage } from "./messages.js";
+import { exchange } from "../../../support/cluster/http-client.ts";
+import type { NamedRecord } from "./log-stub.ts";
+import { nameOfMessage } from "./messages.ts";
 
 /** Follows the log from an offset until the signal aborts or the stream breaks. */
 export async function tail(

@@ -2,9 +2,9 @@
  * The ways in which links between nodes break. Each fault chooses links and what happens to their
  * traffic. Nothing here ends a fault: the links' `heal` does.
  */
-import type { Chance } from "../../../simulation/history/random.js";
-import type { NodeProcess } from "../../../support/cluster/harness.js";
-import type { LinkedCluster } from "./peer-links.js";
+import type { Chance } from "../../../simulation/history/random.ts";
+import type { NodeProcess } from "../../../support/cluster/harness.ts";
+import type { LinkedCluster } from "./peer-links.ts";
 
 export interface LinkScene {
   readonly linked: LinkedCluster;

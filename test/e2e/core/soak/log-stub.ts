@@ -6,10 +6,10 @@ import { loadPackageDefinition, status } from "@grpc/grpc-js";
 import type { CallOptions, Client, ClientReadableStream, ServiceError } from "@grpc/grpc-js";
 import { loadSync } from "@grpc/proto-loader";
 
-import type { ProduceResult } from "../../../support/cluster/http-client.js";
-import { detailsOf, ownProto } from "../../../support/cluster/rpc-client.js";
-import { rpcSecrets } from "../../../support/cluster/secrets.js";
-import { nameOfMessage } from "./messages.js";
+import type { ProduceResult } from "../../../support/cluster/http-client.ts";
+import { detailsOf, ownProto } from "../../../support/cluster/rpc-client.ts";
+import { rpcSecrets } from "../../../support/cluster/secrets.ts";
+import { nameOfMessage } from "./messages.ts";
 
 interface WireRecord {
   readonly value: Buffer;

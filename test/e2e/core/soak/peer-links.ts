@@ -8,12 +8,12 @@
  */
 import type { Socket } from "node:net";
 
-import { NodeProcess, TestCluster } from "../../../support/cluster/harness.js";
-import type { Launch } from "../../../support/cluster/harness.js";
-import { freePort } from "../../../support/cluster/ports.js";
-import { ownerOf } from "../../../support/cluster/socket-owner.js";
-import { TcpProxy } from "../../../support/cluster/tcp-proxy.js";
-import type { Scope } from "../../../support/cluster/tcp-proxy.js";
+import { NodeProcess, TestCluster } from "../../../support/cluster/harness.ts";
+import type { Launch } from "../../../support/cluster/harness.ts";
+import { freePort } from "../../../support/cluster/ports.ts";
+import { ownerOf } from "../../../support/cluster/socket-owner.ts";
+import { TcpProxy } from "../../../support/cluster/tcp-proxy.ts";
+import type { Scope } from "../../../support/cluster/tcp-proxy.ts";
 
 type Change = (proxy: TcpProxy, scope: Scope) => void;
 

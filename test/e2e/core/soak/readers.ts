@@ -4,15 +4,15 @@
  */
 import { performance } from "node:perf_hooks";
 
-import type { HistoryRecorder, ReadOperation } from "../../../simulation/history/history.js";
-import type { Chance } from "../../../simulation/history/random.js";
-import type { NodeProcess } from "../../../support/cluster/harness.js";
-import { ask } from "../../../support/cluster/http-client.js";
-import type { Page, Problem } from "../../../support/cluster/http-client.js";
-import { briefly } from "../../../support/cluster/poll.js";
-import { tail } from "./http-tail.js";
-import type { LogStub, NamedRecord } from "./log-stub.js";
-import { nameOfMessage } from "./messages.js";
+import type { HistoryRecorder, ReadOperation } from "../../../simulation/history/history.ts";
+import type { Chance } from "../../../simulation/history/random.ts";
+import type { NodeProcess } from "../../../support/cluster/harness.ts";
+import { ask } from "../../../support/cluster/http-client.ts";
+import type { Page, Problem } from "../../../support/cluster/http-client.ts";
+import { briefly } from "../../../support/cluster/poll.ts";
+import { tail } from "./http-tail.ts";
+import type { LogStub, NamedRecord } from "./log-stub.ts";
+import { nameOfMessage } from "./messages.ts";
 
 export interface ReaderParts {
   readonly client: string;

@@ -7,16 +7,16 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { HistoryRecorder } from "../../../simulation/history/history.js";
-import { Chance } from "../../../simulation/history/random.js";
-import type { NodeProcess } from "../../../support/cluster/harness.js";
-import { produce } from "../../../support/cluster/http-client.js";
-import type { ProduceResult } from "../../../support/cluster/http-client.js";
-import { briefly, until } from "../../../support/cluster/poll.js";
-import { LogStub } from "./log-stub.js";
-import { messageOf, nameOfMessage } from "./messages.js";
-import { followLog, readOffsets } from "./readers.js";
-import type { ReaderParts } from "./readers.js";
+import { HistoryRecorder } from "../../../simulation/history/history.ts";
+import { Chance } from "../../../simulation/history/random.ts";
+import type { NodeProcess } from "../../../support/cluster/harness.ts";
+import { produce } from "../../../support/cluster/http-client.ts";
+import type { ProduceResult } from "../../../support/cluster/http-client.ts";
+import { briefly, until } from "../../../support/cluster/poll.ts";
+import { LogStub } from "./log-stub.ts";
+import { messageOf, nameOfMessage } from "./messages.ts";
+import { followLog, readOffsets } from "./readers.ts";
+import type { ReaderParts } from "./readers.ts";
 
 const tailTypes = ["ndjson", "grpc", "sse", "grpc", "ndjson"] as const;
 

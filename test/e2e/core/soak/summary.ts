@@ -1,5 +1,5 @@
 /** Summarizes a soak test in figures that can be compared between runs. */
-import type { HistoryRecorder } from "../../../simulation/history/history.js";
+import type { HistoryRecorder } from "../../../simulation/history/history.ts";
 
 export interface Availability {
   /** Share of seconds with at least one acknowledgement, from 0 to 1. */

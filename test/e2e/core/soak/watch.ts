@@ -3,8 +3,8 @@
  */
 import { performance } from "node:perf_hooks";
 
-import type { NodeProcess, TestCluster } from "../../../support/cluster/harness.js";
-import { briefly } from "../../../support/cluster/poll.js";
+import type { NodeProcess, TestCluster } from "../../../support/cluster/harness.ts";
+import { briefly } from "../../../support/cluster/poll.ts";
 
 /** The leader of a term, and when it was first seen. */
 export interface Election {

@@ -5,14 +5,14 @@
  * Nothing is corrected here. A record that arrives twice is recorded twice, so that a test sees it.
  * The two clients of the package choose their nodes themselves.
  */
-import { Client } from "../../../../src/client/client.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { decodeBatch } from "../../../../src/common/record.js";
-import type { NodeProcess } from "../../../support/cluster/harness.js";
-import { ask } from "../../../support/cluster/http-client.js";
-import { ownProto, StubClient } from "../../../support/cluster/rpc-client.js";
-import type { Message } from "../../../support/cluster/rpc-client.js";
-import { linesOf } from "./lines.js";
+import { Client } from "../../../../src/client/client.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { decodeBatch } from "../../../../src/common/record.ts";
+import type { NodeProcess } from "../../../support/cluster/harness.ts";
+import { ask } from "../../../support/cluster/http-client.ts";
+import { ownProto, StubClient } from "../../../support/cluster/rpc-client.ts";
+import type { Message } from "../../../support/cluster/rpc-client.ts";
+import { linesOf } from "./lines.ts";
 
 export interface Seen {
   readonly offset: number;

@@ -2,10 +2,10 @@
  * A reader of one surface that records all it gets, and moves to the next node when a stream
  * breaks.
  */
-import type { NodeProcess } from "../../../support/cluster/harness.js";
-import { briefly } from "../../../support/cluster/poll.js";
-import { clients, surfaces } from "./surfaces.js";
-import type { Follow, Following, Seen } from "./surfaces.js";
+import type { NodeProcess } from "../../../support/cluster/harness.ts";
+import { briefly } from "../../../support/cluster/poll.ts";
+import { clients, surfaces } from "./surfaces.ts";
+import type { Follow, Following, Seen } from "./surfaces.ts";
 
 export interface TailReader {
   readonly name: string;

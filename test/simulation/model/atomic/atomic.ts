@@ -6,16 +6,16 @@
  * Each part is a `Write`, and has the checks of one. In addition, one entry has all parts, the
  * conditions of parts without records held at that entry, and the balances always add up to 0.
  */
-import type { AtomicOptions } from "../../../../src/client/client.js";
-import { present } from "../../../../src/common/assert.js";
-import type { Call } from "../call.js";
-import type { Feature, Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { Program } from "../program.js";
-import { nameOf } from "../writes.js";
-import { conditionsOf } from "../writes.js";
-import type { Write } from "../writes.js";
-import type { AtomicPlan } from "./plan.js";
+import type { AtomicOptions } from "../../../../src/client/client.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { Call } from "../call.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { Program } from "../program.ts";
+import { nameOf } from "../writes.ts";
+import { conditionsOf } from "../writes.ts";
+import type { Write } from "../writes.ts";
+import type { AtomicPlan } from "./plan.ts";
 
 const logNames = ["bank-1", "bank-2", "bank-3"];
 

@@ -1,6 +1,6 @@
 /** The part of a seed's plan that covers atomic appends. */
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
 
 export interface AtomicPlan {
   /** The accounts in each of the bank's logs. Fewer have more conflicts. */

@@ -1,16 +1,16 @@
 /** Makes the random appends of one program, through its client's public API, and notes each call. */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
-import type { AppendOptions, Producer } from "../../../../src/client/grpc/produce/producer.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import { anyKeys, conditionOn } from "../keys.js";
-import type { Program } from "../program.js";
-import { conditionsOf } from "../writes.js";
-import type { Write } from "../writes.js";
-import { recordBytesMax } from "./plan.js";
-import type { CarelessPlan, Trait } from "./plan.js";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
+import type { AppendOptions, Producer } from "../../../../src/client/grpc/produce/producer.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import { anyKeys, conditionOn } from "../keys.ts";
+import type { Program } from "../program.ts";
+import { conditionsOf } from "../writes.ts";
+import type { Write } from "../writes.ts";
+import { recordBytesMax } from "./plan.ts";
+import type { CarelessPlan, Trait } from "./plan.ts";
 
 interface Receipt {
   readonly offset: number;

@@ -3,18 +3,18 @@
  * send bad records, give up early, repeat idempotency keys, and throw from their callbacks.
  * guarantees.ts compares what each call was told with the logs.
  */
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Call } from "../call.js";
-import type { Feature, Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import { checkConditions } from "../keys.js";
-import type { Program } from "../program.js";
-import { checkResults } from "../results.js";
-import { Caller, describe } from "./caller.js";
-import type { CarelessCall } from "./caller.js";
-import { Guarantees } from "./guarantees.js";
-import { Pipeline } from "./pipeline.js";
-import type { CarelessPlan } from "./plan.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Call } from "../call.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import { checkConditions } from "../keys.ts";
+import type { Program } from "../program.ts";
+import { checkResults } from "../results.ts";
+import { Caller, describe } from "./caller.ts";
+import type { CarelessCall } from "./caller.ts";
+import { Guarantees } from "./guarantees.ts";
+import { Pipeline } from "./pipeline.ts";
+import type { CarelessPlan } from "./plan.ts";
 
 export function careless(scene: Scene, plan: CarelessPlan): Feature {
   const programs = new CarelessPrograms(scene, plan);

@@ -2,14 +2,14 @@
  * Channels whose streams of appends pass busy gateways that restart. Each stream soon breaks, and
  * some batches are refused.
  */
-import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { produceErrorFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import { SimulatedAppends } from "../../../../src/testing/simulated/appends.js";
-import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
-import type { StreamParts } from "../../../../src/testing/simulated/stream.js";
-import { separate } from "../../../../src/wire/log-codec.js";
-import type { BatchRequest, Multiplexed } from "../../../../src/wire/log-codec.js";
+import type { NodeCalls } from "../../../../src/client/grpc/node-calls.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { produceErrorFrom } from "../../../../src/rpc/server/grpc-errors.ts";
+import { SimulatedAppends } from "../../../../src/testing/simulated/appends.ts";
+import { SimulatedChannels } from "../../../../src/testing/simulated/channel.ts";
+import type { StreamParts } from "../../../../src/testing/simulated/stream.ts";
+import { separate } from "../../../../src/wire/log-codec.ts";
+import type { BatchRequest, Multiplexed } from "../../../../src/wire/log-codec.ts";
 
 const overloaded = produceErrorFrom(new ProglogError("overloaded", "The gateway is busy."));
 

@@ -2,12 +2,12 @@
  * Compares each call of a careless program with the logs: its order, its receipt, its deadline, and
  * the reason for its failure. `Writes` has checked its outcome, and that it was applied only once.
  */
-import type { ProglogError } from "../../../../src/common/errors.js";
-import type { Scene } from "../feature.js";
-import type { Write } from "../writes.js";
-import { describe } from "./caller.js";
-import type { Caller, CarelessCall } from "./caller.js";
-import type { CarelessPlan } from "./plan.js";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import type { Scene } from "../feature.ts";
+import type { Write } from "../writes.ts";
+import { describe } from "./caller.ts";
+import type { Caller, CarelessCall } from "./caller.ts";
+import type { CarelessPlan } from "./plan.ts";
 
 /** A client looks at its deadlines only every few milliseconds. */
 const slackMs = 15;

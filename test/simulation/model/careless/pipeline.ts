@@ -3,14 +3,14 @@
  * call that it doesn't await, and stops at the first failure that it sees. moves.ts checks that the
  * cursor passes no unfinished record, and this file that `onProgress` doesn't.
  */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import type { Call } from "../call.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import { filterOf } from "../moves.js";
-import { Reading } from "../reading.js";
-import type { Result } from "../results.js";
-import type { Caller, CarelessCall } from "./caller.js";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { Call } from "../call.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import { filterOf } from "../moves.ts";
+import { Reading } from "../reading.ts";
+import type { Result } from "../results.ts";
+import type { Caller, CarelessCall } from "./caller.ts";
 
 export class Pipeline {
   readonly results: Result[] = [];

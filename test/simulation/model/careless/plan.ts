@@ -3,9 +3,9 @@
  * The clients are under test here, so the cluster is small, and has only faults that a client can
  * notice.
  */
-import type { ProducerLimits } from "../../../../src/client/grpc/options.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { FaultClass, Plan } from "../../plan.js";
+import type { ProducerLimits } from "../../../../src/client/grpc/options.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { FaultClass, Plan } from "../../plan.ts";
 
 export const recordBytesMax = 1024;
 

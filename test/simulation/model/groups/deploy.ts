@@ -6,14 +6,14 @@
  * - No commit fails, even if it lags behind the loop.
  * - The group settles, and free shards don't wait for a consumer that hangs.
  */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import { shardCount } from "../../../../src/common/api/cursors/shares.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { ShareRow } from "../../../../src/storage/checkpoint/rows.js";
-import type { Scene } from "../feature.js";
-import type { Program } from "../program.js";
-import { batchesMax, slackMs } from "./plan.js";
-import type { DeployPlan } from "./plan.js";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import { shardCount } from "../../../../src/common/api/cursors/shares.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { ShareRow } from "../../../../src/storage/checkpoint/rows.ts";
+import type { Scene } from "../feature.ts";
+import type { Program } from "../program.ts";
+import { batchesMax, slackMs } from "./plan.ts";
+import type { DeployPlan } from "./plan.ts";
 
 interface DeployParts {
   readonly scene: Scene;

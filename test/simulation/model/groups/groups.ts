@@ -2,13 +2,13 @@
  * Consumers that share a cursor. They join, leave, freeze and crash, while records arrive and an
  * operator moves the group. history.ts has the checks, and deploy.ts those of waits.
  */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Feature, Scene } from "../feature.js";
-import type { Program } from "../program.js";
-import { Deploy } from "./deploy.js";
-import { GroupHistory } from "./history.js";
-import type { GroupPlan } from "./plan.js";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { Program } from "../program.ts";
+import { Deploy } from "./deploy.ts";
+import { GroupHistory } from "./history.ts";
+import type { GroupPlan } from "./plan.ts";
 
 const cursor = "group";
 const names = { input: "a", output: "b" };

@@ -7,8 +7,8 @@
  * - The output has each key's records once and in order, and their epochs never fall.
  * - In the end, every record is done, or was skipped by an operator or by retention.
  */
-import type { Scene } from "../feature.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
+import type { Scene } from "../feature.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
 
 interface Delivered {
   readonly offset: number;

@@ -1,6 +1,6 @@
 /** The part of a seed's plan that covers a shared cursor. Such a run has no other feature. */
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
 
 export interface GroupPlan {
   /** True if consumers finish their records with `after`, and false for `commit()`. */

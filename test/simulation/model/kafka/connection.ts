@@ -2,14 +2,14 @@
  * How a program reaches the node that it takes for the leader. Requests go to the real handlers,
  * but aren't encoded. Each one can be lost, delayed or overtaken.
  */
-import type { NodeCore } from "../../../../src/agent/node-core.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Api } from "../../../../src/kafka/api.js";
-import { groupApis } from "../../../../src/kafka/groups/apis.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { CallEndpoint } from "../../../../src/testing/simulated/call-endpoint.js";
-import type { World } from "../../world.js";
-import type { Program } from "../program.js";
+import type { NodeCore } from "../../../../src/agent/node-core.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Api } from "../../../../src/kafka/api.ts";
+import { groupApis } from "../../../../src/kafka/groups/apis.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { CallEndpoint } from "../../../../src/testing/simulated/call-endpoint.ts";
+import type { World } from "../../world.ts";
+import type { Program } from "../program.ts";
 
 /** Answers a request as a node's listener would. */
 export type Serve = <Answer>(name: string, request: object) => Promise<Answer>;

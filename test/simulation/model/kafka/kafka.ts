@@ -2,16 +2,16 @@
  * Kafka's topics, idempotent producers and consumer groups. After the faults, every batch must get
  * in, and the members of each group together must have read every record.
  */
-import { cursorNameOf } from "../../../../src/service/kafka/group-names.js";
-import type { Feature, Scene } from "../feature.js";
-import type { TrueLog } from "../ledger.js";
-import type { Program } from "../program.js";
-import { Member } from "./member.js";
-import type { MemberParts } from "./member.js";
-import { Offsets } from "./offsets.js";
-import { Owners } from "./owners.js";
-import { Producers } from "./producers.js";
-import { TopicKeeper, partitionsOf } from "./topics.js";
+import { cursorNameOf } from "../../../../src/service/kafka/group-names.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { TrueLog } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { Member } from "./member.ts";
+import type { MemberParts } from "./member.ts";
+import { Offsets } from "./offsets.ts";
+import { Owners } from "./owners.ts";
+import { Producers } from "./producers.ts";
+import { TopicKeeper, partitionsOf } from "./topics.ts";
 
 export function kafka(scene: Scene): Feature {
   const plan = scene.world.plan.model?.kafka;

@@ -3,21 +3,21 @@
  * commits late. Static members share a few instance ids, so they replace each other. A member
  * takes its records from the ledger, because reads have their own checks.
  */
-import type { NodeCore } from "../../../../src/agent/node-core.js";
-import { partitionName } from "../../../../src/common/api/log-description.js";
-import { present } from "../../../../src/common/assert.js";
-import type { Joined, Membership } from "../../../../src/kafka/groups/group.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import type { Scene } from "../feature.js";
-import type { TrueLog } from "../ledger.js";
-import type { Program } from "../program.js";
-import { Connection } from "./connection.js";
-import type { Serve } from "./connection.js";
-import type { Offsets } from "./offsets.js";
-import { seatOf } from "./owners.js";
-import type { Owners } from "./owners.js";
-import type { KafkaPlan } from "./plan.js";
-import { partitionsOf } from "./topics.js";
+import type { NodeCore } from "../../../../src/agent/node-core.ts";
+import { partitionName } from "../../../../src/common/api/log-description.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { Joined, Membership } from "../../../../src/kafka/groups/group.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueLog } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { Connection } from "./connection.ts";
+import type { Serve } from "./connection.ts";
+import type { Offsets } from "./offsets.ts";
+import { seatOf } from "./owners.ts";
+import type { Owners } from "./owners.ts";
+import type { KafkaPlan } from "./plan.ts";
+import { partitionsOf } from "./topics.ts";
 
 interface Outcome {
   readonly errorCode: number;

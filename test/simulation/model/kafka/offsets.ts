@@ -3,12 +3,12 @@
  * applied. An acknowledged commit is applied, and a group gets it back until it's replaced or
  * expires.
  */
-import { cursorNameOf } from "../../../../src/service/kafka/group-names.js";
-import type { CursorAnswer, CursorChange } from "../../../../src/state-machine/cursors/table.js";
-import { Violation } from "../../world.js";
-import type { Scene } from "../feature.js";
-import type { TrueLog } from "../ledger.js";
-import type { KafkaPlan } from "./plan.js";
+import { cursorNameOf } from "../../../../src/service/kafka/group-names.ts";
+import type { CursorAnswer, CursorChange } from "../../../../src/state-machine/cursors/table.ts";
+import { Violation } from "../../world.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueLog } from "../ledger.ts";
+import type { KafkaPlan } from "./plan.ts";
 
 export interface SentCommit {
   readonly group: string;

@@ -5,11 +5,11 @@
  *
  * Every method runs at a coordinator.
  */
-import type { Joined, Membership } from "../../../../src/kafka/groups/group.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { Violation } from "../../world.js";
-import type { Scene } from "../feature.js";
-import type { KafkaPlan } from "./plan.js";
+import type { Joined, Membership } from "../../../../src/kafka/groups/group.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { Violation } from "../../world.ts";
+import type { Scene } from "../feature.ts";
+import type { KafkaPlan } from "./plan.ts";
 
 /** A member's right to its partitions in one generation. */
 interface Tenure {

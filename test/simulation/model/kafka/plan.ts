@@ -1,7 +1,7 @@
 /** The part of a seed's plan that covers Kafka's topics, producers and groups. */
-import type { GroupLimits } from "../../../../src/kafka/groups/coordinator.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
+import type { GroupLimits } from "../../../../src/kafka/groups/coordinator.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
 
 export interface KafkaPlan {
   readonly topics: readonly [string, ...string[]];

@@ -5,12 +5,12 @@
  * Every third producer is like kafkajs: it gives the sequence of a failed batch to other records.
  * Its acknowledged records must be in the log too.
  */
-import { encodeRecords } from "../../../../src/common/record.js";
-import { gaplessProducer } from "../../../../src/service/records/producer.js";
-import type { Scene } from "../feature.js";
-import type { TrueLog } from "../ledger.js";
-import type { Program } from "../program.js";
-import { Connection } from "./connection.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { gaplessProducer } from "../../../../src/service/records/producer.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueLog } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { Connection } from "./connection.ts";
 
 interface Batch {
   readonly epoch: number;

@@ -1,12 +1,12 @@
 /** Creating, growing and deleting topics. A topic's partitions come and go together. */
-import { partitionName, topicOf } from "../../../../src/common/api/log-description.js";
-import { mayActAt } from "../call.js";
-import type { Call } from "../call.js";
-import type { Scene } from "../feature.js";
-import type { Ledger, TrueLog } from "../ledger.js";
-import type { Program } from "../program.js";
-import { Connection } from "./connection.js";
-import type { KafkaPlan } from "./plan.js";
+import { partitionName, topicOf } from "../../../../src/common/api/log-description.ts";
+import { mayActAt } from "../call.ts";
+import type { Call } from "../call.ts";
+import type { Scene } from "../feature.ts";
+import type { Ledger, TrueLog } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { Connection } from "./connection.ts";
+import type { KafkaPlan } from "./plan.ts";
 
 /** The logs that a topic has now. */
 export function partitionsOf(ledger: Ledger, topic: string): TrueLog[] {

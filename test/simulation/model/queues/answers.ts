@@ -1,13 +1,13 @@
 /** Checks what a program is told about single jobs: their states, and that they are cancelled. */
-import type { JobStatus } from "../../../../src/common/api/queues/queues.js";
-import type { Call } from "../call.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { TrueLog } from "../ledger.js";
-import { selects } from "./job-history.js";
-import type { Order } from "./job-history.js";
-import type { JobEvent, TrueQueue } from "./queue-ledger.js";
-import type { Runs } from "./runs.js";
+import type { JobStatus } from "../../../../src/common/api/queues/queues.ts";
+import type { Call } from "../call.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { TrueLog } from "../ledger.ts";
+import { selects } from "./job-history.ts";
+import type { Order } from "./job-history.ts";
+import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
+import type { Runs } from "./runs.ts";
 
 /** A call that has just ended, and the queue that it names. */
 interface Asked<T> {

@@ -2,17 +2,17 @@
  * Events of queues. The end of each attempt has exactly one, in its own entry, and nothing else has
  * any. `history()` returns them, and an erasure of their job's key takes them along.
  */
-import type { JobEvent as Stored } from "../../../../src/common/api/queues/job-events.js";
-import { decodeRecord } from "../../../../src/common/record.js";
-import { ReplicaDisk } from "../../../../src/replica/replica-disk.js";
-import { crashError } from "../../../../src/service/queues/crashes.js";
-import type { Scene } from "../feature.js";
-import type { TrueRecord } from "../ledger.js";
-import type { Program } from "../program.js";
-import { eventLogOf, isEventLog } from "./plan.js";
-import type { JobEvent, TrueQueue } from "./queue-ledger.js";
-import type { Runs } from "./runs.js";
-import type { WorkerParts } from "./workers.js";
+import type { JobEvent as Stored } from "../../../../src/common/api/queues/job-events.ts";
+import { decodeRecord } from "../../../../src/common/record.ts";
+import { ReplicaDisk } from "../../../../src/replica/replica-disk.ts";
+import { crashError } from "../../../../src/service/queues/crashes.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueRecord } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { eventLogOf, isEventLog } from "./plan.ts";
+import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
+import type { Runs } from "./runs.ts";
+import type { WorkerParts } from "./workers.ts";
 
 export class Events {
   readonly #scene: Scene;

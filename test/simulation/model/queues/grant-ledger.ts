@@ -2,15 +2,15 @@
  * The ledger's part for leases. No entry has them, so this watches the leaders. A grant counts only
  * once an answer has it, because a deposed leader goes on granting until it tries to answer.
  */
-import { optionalQueueDefaults } from "../../../../src/common/api/queues/settings.js";
-import type { QueueSettings, Taken } from "../../../../src/common/api/queues/queues.js";
-import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
-import { Holders } from "../../../../src/service/queues/holders.js";
-import type { Lease } from "../../../../src/service/queues/leases.js";
-import { Processes } from "../../../../src/service/queues/processes.js";
-import type { Simulation } from "../../../../src/testing/simulation.js";
-import { isSuspect } from "./queue-ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
+import { optionalQueueDefaults } from "../../../../src/common/api/queues/settings.ts";
+import type { QueueSettings, Taken } from "../../../../src/common/api/queues/queues.ts";
+import { Dispatcher } from "../../../../src/service/queues/dispatcher.ts";
+import { Holders } from "../../../../src/service/queues/holders.ts";
+import type { Lease } from "../../../../src/service/queues/leases.ts";
+import { Processes } from "../../../../src/service/queues/processes.ts";
+import type { Simulation } from "../../../../src/testing/simulation.ts";
+import { isSuspect } from "./queue-ledger.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
 
 export interface Grant extends Pick<Lease, "queue" | "offset" | "term" | "rewinds"> {
   /** Terms start again in a restored cluster. */

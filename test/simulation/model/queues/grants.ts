@@ -2,10 +2,10 @@
  * Checks the leases that leaders have given out: they keep the queue's limits, and none is for a
  * job that was cancelled or replaced. runs.ts checks `activeMax` again, as the handlers see it.
  */
-import type { Scene } from "../feature.js";
-import type { Grant } from "./grant-ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
-import { tenantIn } from "./tenants.js";
+import type { Scene } from "../feature.ts";
+import type { Grant } from "./grant-ledger.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
+import { tenantIn } from "./tenants.ts";
 
 export function judgeGrants(scene: Scene, queue: TrueQueue): void {
   const grants = scene.ledger.grants.answered(queue);

@@ -3,18 +3,18 @@
  * has ended, a call of an operator, a newer job of its key, an erasure, or retention by size. So
  * no job is lost or done twice.
  */
-import { crashError } from "../../../../src/service/queues/crashes.js";
-import { mayActAt } from "../call.js";
-import type { Call } from "../call.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { TrueRecord } from "../ledger.js";
-import { judgeGrants } from "./grants.js";
-import { isEnd, isNoJob, isSuspect } from "./queue-ledger.js";
-import type { JobEvent, TrueQueue } from "./queue-ledger.js";
-import { nameOf } from "./runs.js";
-import type { Run, Runs } from "./runs.js";
-import { isAlwaysStrict, isErased } from "./strict.js";
+import { crashError } from "../../../../src/service/queues/crashes.ts";
+import { mayActAt } from "../call.ts";
+import type { Call } from "../call.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { TrueRecord } from "../ledger.ts";
+import { judgeGrants } from "./grants.ts";
+import { isEnd, isNoJob, isSuspect } from "./queue-ledger.ts";
+import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
+import { nameOf } from "./runs.ts";
+import type { Run, Runs } from "./runs.ts";
+import { isAlwaysStrict, isErased } from "./strict.ts";
 
 /** A call that may delete or rewind a queue, or change its jobs. */
 export interface Order {

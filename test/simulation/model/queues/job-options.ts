@@ -3,21 +3,21 @@
  * again, and that no job starts before a more urgent one that was ready, nor before one
  * of a tenant with fewer running jobs.
  */
-import type { AddedJob } from "../../../../src/client/core/queues/job-producer.js";
-import { priorities } from "../../../../src/common/api/queues/queues.js";
-import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
-import { isRefused } from "../call.js";
-import type { Call } from "../call.js";
-import type { Scene } from "../feature.js";
-import type { TrueRecord } from "../ledger.js";
-import type { Program } from "../program.js";
-import type { Grant } from "./grant-ledger.js";
-import type { QueuePlan } from "./plan.js";
-import { isEnd } from "./queue-ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
-import type { Runs } from "./runs.js";
-import { tenantIn } from "./tenants.js";
-import type { WorkerParts } from "./workers.js";
+import type { AddedJob } from "../../../../src/client/core/queues/job-producer.ts";
+import { priorities } from "../../../../src/common/api/queues/queues.ts";
+import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.ts";
+import { isRefused } from "../call.ts";
+import type { Call } from "../call.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueRecord } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import type { Grant } from "./grant-ledger.ts";
+import type { QueuePlan } from "./plan.ts";
+import { isEnd } from "./queue-ledger.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
+import type { Runs } from "./runs.ts";
+import { tenantIn } from "./tenants.ts";
+import type { WorkerParts } from "./workers.ts";
 
 type QueueRef = Pick<WorkerParts, "handle" | "queue">;
 

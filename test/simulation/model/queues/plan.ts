@@ -1,7 +1,7 @@
 /** The part of a seed's plan that covers queues. */
-import type { QueueSettings } from "../../../../src/common/api/queues/queues.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
+import type { QueueSettings } from "../../../../src/common/api/queues/queues.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
 
 export interface QueuePlan {
   readonly names: readonly string[];

@@ -2,14 +2,14 @@
  * Checks that a free worker gets a job that may start, and not much later than it is due. It
  * watches a queue while a quorum is healthy and a worker with enough slots is there.
  */
-import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
-import { leaseTermFloor } from "../../../../src/service/queues/leases.js";
-import type { Scene } from "../feature.js";
-import type { TrueRecord } from "../ledger.js";
-import { isSuspect } from "./queue-ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
-import type { Run, Runs } from "./runs.js";
-import { deadBefore } from "./strict.js";
+import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.ts";
+import { leaseTermFloor } from "../../../../src/service/queues/leases.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueRecord } from "../ledger.ts";
+import { isSuspect } from "./queue-ledger.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
+import type { Run, Runs } from "./runs.ts";
+import { deadBefore } from "./strict.ts";
 
 /**
  * Enough for an election, for the leases of dead workers, and for a client to give up on broken

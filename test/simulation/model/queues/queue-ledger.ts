@@ -2,12 +2,12 @@
  * The ledger's part for queues: every queue that ever existed, and each change of its jobs. One
  * entry can change a job several times, so this watches the single changes.
  */
-import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues/queues.js";
-import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
-import { QueueTable } from "../../../../src/state-machine/queues/table.js";
-import type { JobStep, Queue, QueueChange } from "../../../../src/state-machine/queues/table.js";
-import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
-import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
+import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues/queues.ts";
+import { crashError, expiryError } from "../../../../src/service/queues/crashes.ts";
+import { QueueTable } from "../../../../src/state-machine/queues/table.ts";
+import type { JobStep, Queue, QueueChange } from "../../../../src/state-machine/queues/table.ts";
+import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.ts";
+import type { Moment, TrueLog, TrueRecord } from "../ledger.ts";
 
 /**
  * `result` is an append with `after`, and `skip` a trim or an erasure. A late `from` or a rewind can

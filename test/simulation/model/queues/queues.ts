@@ -3,26 +3,26 @@
  * each start of a handler, and job-history.ts each change of a job. After the faults, all jobs must
  * get done.
  */
-import type { QueueSettings, QueueStatus } from "../../../../src/common/api/queues/queues.js";
-import { delayHeaders } from "../../../../src/common/api/queues/queues.js";
-import type { Feature, Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { Program } from "../program.js";
-import { Settings } from "../settings.js";
-import { Answers } from "./answers.js";
-import { Events } from "./events.js";
-import { JobHistory } from "./job-history.js";
-import type { Order } from "./job-history.js";
-import { JobOptions } from "./job-options.js";
-import { eventLogOf } from "./plan.js";
-import type { QueuePlan } from "./plan.js";
-import { Progress } from "./progress.js";
-import type { TrueQueue } from "./queue-ledger.js";
-import { Runs } from "./runs.js";
-import type { Delay } from "./runs.js";
-import { deadBefore } from "./strict.js";
-import { Worker } from "./workers.js";
-import type { WorkerParts } from "./workers.js";
+import type { QueueSettings, QueueStatus } from "../../../../src/common/api/queues/queues.ts";
+import { delayHeaders } from "../../../../src/common/api/queues/queues.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { Program } from "../program.ts";
+import { Settings } from "../settings.ts";
+import { Answers } from "./answers.ts";
+import { Events } from "./events.ts";
+import { JobHistory } from "./job-history.ts";
+import type { Order } from "./job-history.ts";
+import { JobOptions } from "./job-options.ts";
+import { eventLogOf } from "./plan.ts";
+import type { QueuePlan } from "./plan.ts";
+import { Progress } from "./progress.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
+import { Runs } from "./runs.ts";
+import type { Delay } from "./runs.ts";
+import { deadBefore } from "./strict.ts";
+import { Worker } from "./workers.ts";
+import type { WorkerParts } from "./workers.ts";
 
 const keys = ["a1", "a1", "a2", "b", "c"];
 /** The keys of a bad day. The first is the busy one, and has the same CRC-32 as the second. */

@@ -2,17 +2,17 @@
  * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
  * next of its key, and no other handler holds it or its key. The queue has capacity for it.
  */
-import type { JobRules } from "../../../../src/common/api/queues/job-options.js";
-import { priorities } from "../../../../src/common/api/queues/queues.js";
-import { crashError } from "../../../../src/service/queues/crashes.js";
-import type { Scene } from "../feature.js";
-import type { TrueRecord } from "../ledger.js";
-import type { Write } from "../writes.js";
-import type { Grant } from "./grant-ledger.js";
-import { isEnd, isNoJob } from "./queue-ledger.js";
-import type { JobEvent, TrueQueue } from "./queue-ledger.js";
-import { deadBefore, isAlwaysStrict, isErased } from "./strict.js";
-import { isGone, tenantIn } from "./tenants.js";
+import type { JobRules } from "../../../../src/common/api/queues/job-options.ts";
+import { priorities } from "../../../../src/common/api/queues/queues.ts";
+import { crashError } from "../../../../src/service/queues/crashes.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueRecord } from "../ledger.ts";
+import type { Write } from "../writes.ts";
+import type { Grant } from "./grant-ledger.ts";
+import { isEnd, isNoJob } from "./queue-ledger.ts";
+import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
+import { deadBefore, isAlwaysStrict, isErased } from "./strict.ts";
+import { isGone, tenantIn } from "./tenants.ts";
 
 export type Ending =
   | { readonly type: "return" | "throw" | "give-up" }

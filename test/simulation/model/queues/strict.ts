@@ -1,8 +1,8 @@
 /** The model's view of strict order. runs.ts, job-history.ts and progress.ts check its rules. */
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
-import type { TrueRecord } from "../ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
+import type { TrueRecord } from "../ledger.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
 
 /** Gives a plan's queues strict order, and lets operators rewind them in half of the seeds. */
 export function withStrictOrder(plan: Plan): Plan {

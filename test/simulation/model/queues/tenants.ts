@@ -1,9 +1,9 @@
 /** The model's view of tenants. runs.ts, grants.ts and job-options.ts check their rules with it. */
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
-import type { TrueRecord } from "../ledger.js";
-import type { Grant } from "./grant-ledger.js";
-import type { TrueQueue } from "./queue-ledger.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
+import type { TrueRecord } from "../ledger.ts";
+import type { Grant } from "./grant-ledger.ts";
+import type { TrueQueue } from "./queue-ledger.ts";
 
 /**
  * Adds tenants to a plan with queues. With the separator "a", the keys a1 and a2 share a tenant.

@@ -1,17 +1,17 @@
 /** Workers whose handlers end in every possible way. Each call of a handler is noted in `Runs`. */
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import { GiveUp, heldJobOf, RetryAfter } from "../../../../src/client/core/queues/job.js";
-import type { AnyJob } from "../../../../src/client/core/queues/job.js";
-import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { parseLease } from "../../../../src/service/queues/leases.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import { anyKeys } from "../keys.js";
-import type { Program } from "../program.js";
-import { valueOf } from "../removal/names.js";
-import type { QueuePlan } from "./plan.js";
-import type { Ending, Run, Runs } from "./runs.js";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { GiveUp, heldJobOf, RetryAfter } from "../../../../src/client/core/queues/job.ts";
+import type { AnyJob } from "../../../../src/client/core/queues/job.ts";
+import type { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { parseLease } from "../../../../src/service/queues/leases.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import { anyKeys } from "../keys.ts";
+import type { Program } from "../program.ts";
+import { valueOf } from "../removal/names.ts";
+import type { QueuePlan } from "./plan.ts";
+import type { Ending, Run, Runs } from "./runs.ts";
 
 type Job = ConsumedRecord & AnyJob;
 

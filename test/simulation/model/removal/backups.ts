@@ -2,14 +2,14 @@
  * Slow backups of the whole cluster, from any node, while segments are rewritten and disks wiped. A
  * backup that ends has every segment that its checkpoint names, with the right checksum.
  */
-import { sleep } from "../../../../src/common/clock.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { ClusterBackups, checkpointIn } from "../../../../src/service/logs/cluster-backups.js";
-import { BackupReader } from "../../../../src/storage/backup-file.js";
-import { allSegments } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import type { Scene } from "../feature.js";
-import type { Program } from "../program.js";
+import { sleep } from "../../../../src/common/clock.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { ClusterBackups, checkpointIn } from "../../../../src/service/logs/cluster-backups.ts";
+import { BackupReader } from "../../../../src/storage/backup-file.ts";
+import { allSegments } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import type { Scene } from "../feature.ts";
+import type { Program } from "../program.ts";
 
 export async function backUp(
   { world }: Scene,

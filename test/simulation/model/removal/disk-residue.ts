@@ -2,13 +2,13 @@
  * Searches disks for what an erasure promises to have removed. It reads every file, with its
  * current and its durable bytes, and under its current and its durable names.
  */
-import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
-import { SimulatedDirectory } from "../../../../src/testing/simulated/file-system.js";
-import type { SparseImage } from "../../../../src/testing/simulated/file-system.js";
-import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
-import { plainOf } from "../../durable-image.js";
-import type { TrueRecord } from "../ledger.js";
-import { markersIn } from "./names.js";
+import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.ts";
+import { SimulatedDirectory } from "../../../../src/testing/simulated/file-system.ts";
+import type { SparseImage } from "../../../../src/testing/simulated/file-system.ts";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
+import { plainOf } from "../../durable-image.ts";
+import type { TrueRecord } from "../ledger.ts";
+import { markersIn } from "./names.ts";
 
 export class DiskResidue {
   /** The markers that no member may have, and the tombstone of the erasure that says so. */

@@ -3,17 +3,17 @@
  * key's earlier records, or of a log that was deleted before. At `done`, none has the key either,
  * and no object in the bucket has any of it.
  */
-import type { Erasure } from "../../../../src/common/api/cleaning/removal.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
-import { mayActAt } from "../call.js";
-import type { Call } from "../call.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
-import type { Program } from "../program.js";
-import { eventLogOf, isEventLog } from "../queues/plan.js";
-import type { DiskResidue } from "./disk-residue.js";
+import type { Erasure } from "../../../../src/common/api/cleaning/removal.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
+import { mayActAt } from "../call.ts";
+import type { Call } from "../call.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { eventLogOf, isEventLog } from "../queues/plan.ts";
+import type { DiskResidue } from "./disk-residue.ts";
 
 type State = Erasure["state"];
 const states: readonly State[] = ["pending", "values-removed", "done"];

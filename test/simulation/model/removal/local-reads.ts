@@ -2,11 +2,11 @@
  * Reads at single nodes, even at those that are cut off. A node never serves a record once it has
  * applied the entry that removes it, and it serves all others with their values and times.
  */
-import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
-import type { Scene } from "../feature.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
-import type { Program } from "../program.js";
-import { valueOf } from "./names.js";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
+import type { Scene } from "../feature.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import { valueOf } from "./names.ts";
 
 export async function readLocally({ world }: Scene, program: Program): Promise<void> {
   const { random } = program;

@@ -2,7 +2,7 @@
  * The names by which the checks know records. Values and the keys of people hold a marker, which is
  * long enough that a search of a disk never finds it by chance.
  */
-import type { LogRecord } from "../../../../src/common/record.js";
+import type { LogRecord } from "../../../../src/common/record.ts";
 
 /** A tombstone has no value, so this header holds its name. */
 export const nameHeader = "name";

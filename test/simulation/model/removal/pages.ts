@@ -3,15 +3,15 @@
  * Each page is what the log had after one entry that was the newest during its call. A listing is
  * in the order of the keys' bytes, repeats no key, and misses none that exists throughout.
  */
-import { erasesKey } from "../../../../src/common/api/cleaning/removal.js";
-import { decodeRecord } from "../../../../src/common/record.js";
-import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
-import { wideKeys } from "../../../../src/storage/keys/key-width.js";
-import type { Action, Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
-import type { Program } from "../program.js";
-import type { People } from "./people.js";
+import { erasesKey } from "../../../../src/common/api/cleaning/removal.ts";
+import { decodeRecord } from "../../../../src/common/record.ts";
+import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.ts";
+import { wideKeys } from "../../../../src/storage/keys/key-width.ts";
+import type { Action, Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
+import type { Program } from "../program.ts";
+import type { People } from "./people.ts";
 
 /** A key of a listing, or an offset of a history. */
 type PagePosition = string | number;

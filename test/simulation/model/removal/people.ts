@@ -2,13 +2,13 @@
  * Writes records that stand for personal data. Each key is used for a while, in only one log. So
  * after its erasure, or after its tombstone has expired, nothing of it may be left.
  */
-import { json } from "../../../../src/client/grpc/record.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import { anyKeys } from "../keys.js";
-import type { Program } from "../program.js";
-import { nameHeader, personKey } from "./names.js";
-import type { RemovalPlan } from "./plan.js";
+import { json } from "../../../../src/client/grpc/record.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import { anyKeys } from "../keys.ts";
+import type { Program } from "../program.ts";
+import { nameHeader, personKey } from "./names.ts";
+import type { RemovalPlan } from "./plan.ts";
 
 const keysAtATime = 4;
 

@@ -1,8 +1,8 @@
 /** The part of a seed's plan that covers compaction and erasure. */
-import type { LogSettings } from "../../../../src/common/api/log-description.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
-import { withQueues } from "../queues/plan.js";
+import type { LogSettings } from "../../../../src/common/api/log-description.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
+import { withQueues } from "../queues/plan.ts";
 
 export interface RemovalPlan {
   /** Share of the changes of a log that turn compaction on. Most others turn it off. */

@@ -1,12 +1,12 @@
 /** The ledger's part for compaction and erasure: what rewrites remove, and who must wipe a disk. */
-import type { Configuration } from "../../../../src/raft/index.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import type { Rewrite } from "../../../../src/storage/commit-log/cleaning/segment-rewrites.js";
-import { segmentId, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import type { Moment, TrueRecord } from "../ledger.js";
-import type { QueueLedgerParts } from "../queues/queue-ledger.js";
+import type { Configuration } from "../../../../src/raft/index.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import type { Rewrite } from "../../../../src/storage/commit-log/cleaning/segment-rewrites.ts";
+import { segmentId, segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import type { Moment, TrueRecord } from "../ledger.ts";
+import type { QueueLedgerParts } from "../queues/queue-ledger.ts";
 
 export class RemovalLedger {
   /** How many records have been removed. */

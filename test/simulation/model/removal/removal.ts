@@ -3,19 +3,19 @@
  * and segments.ts what it leaves on the disks. After the faults, a quorum must end each compaction,
  * and the whole cluster each erasure.
  */
-import { eraseFromFillerLog } from "../../disk-space/filler-log.js";
-import type { Feature, Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { Program } from "../program.js";
-import { backUp } from "./backups.js";
-import { DiskResidue } from "./disk-residue.js";
-import { Erasures } from "./erasures.js";
-import { readLocally, readTombstonesLocally } from "./local-reads.js";
-import { pageActions, readErased } from "./pages.js";
-import { People } from "./people.js";
-import { checkRemovals } from "./rules.js";
-import { Segments } from "./segments.js";
-import { Tables } from "./tables.js";
+import { eraseFromFillerLog } from "../../disk-space/filler-log.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { Program } from "../program.ts";
+import { backUp } from "./backups.ts";
+import { DiskResidue } from "./disk-residue.ts";
+import { Erasures } from "./erasures.ts";
+import { readLocally, readTombstonesLocally } from "./local-reads.ts";
+import { pageActions, readErased } from "./pages.ts";
+import { People } from "./people.ts";
+import { checkRemovals } from "./rules.ts";
+import { Segments } from "./segments.ts";
+import { Tables } from "./tables.ts";
 
 export function removal(scene: Scene): Feature {
   const { ledger, world } = scene;

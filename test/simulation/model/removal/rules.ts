@@ -1,6 +1,6 @@
 /** Decides whether the cluster was allowed to remove a record. */
-import type { World } from "../../world.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
+import type { World } from "../../world.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
 
 /** Checks the records that one entry has just removed from a log. */
 export function checkRemovals(world: World, records: readonly TrueRecord[]): void {

@@ -3,10 +3,10 @@
  * ledger. A file has exactly the records that no entry up to its rewrite has removed, with their
  * offsets, times and bytes. Its checksum is the same on all nodes, so one good copy is enough.
  */
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { storedBytes } from "../../bucket/contents.js";
-import { segmentsIn, wholeBytes } from "../../durable-image.js";
-import type { Scene } from "../feature.js";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { storedBytes } from "../../bucket/contents.ts";
+import { segmentsIn, wholeBytes } from "../../durable-image.ts";
+import type { Scene } from "../feature.ts";
 
 interface Survivor {
   readonly offset: number;

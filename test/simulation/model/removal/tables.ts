@@ -2,12 +2,12 @@
  * Tables that stay open, while their programs stand still or are cut off for longer than tombstones
  * are kept. Once a table has reached an offset, it has what the log's records up to there say.
  */
-import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
-import type { Table } from "../../../../src/client/core/keys/table.js";
-import type { Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
-import { Program } from "../program.js";
+import type { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
+import type { Table } from "../../../../src/client/core/keys/table.ts";
+import type { Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
+import { Program } from "../program.ts";
 
 interface OpenTable {
   readonly table: Table<ConsumedRecord>;

@@ -1,7 +1,7 @@
 /** The part of a seed's plan that covers schedules. */
-import type { ScheduleRule } from "../../../../src/common/api/queues/schedules.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { Plan } from "../../plan.js";
+import type { ScheduleRule } from "../../../../src/common/api/queues/schedules.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { Plan } from "../../plan.ts";
 
 /** A rule whose planned times are evenly spaced, so that the checks need no calendar. */
 export interface EvenRule {

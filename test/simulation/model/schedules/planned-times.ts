@@ -2,10 +2,10 @@
  * Checks the records of one schedule: each planned time has one, or one record stands for all times
  * that an outage has missed. Declaring the same rule again changes none of these times.
  */
-import type { Scene } from "../feature.js";
-import type { EvenRule } from "./plan.js";
-import { noValue } from "./schedule-ledger.js";
-import type { ScheduledRecord, TrueSchedule } from "./schedule-ledger.js";
+import type { Scene } from "../feature.ts";
+import type { EvenRule } from "./plan.ts";
+import { noValue } from "./schedule-ledger.ts";
+import type { ScheduledRecord, TrueSchedule } from "./schedule-ledger.ts";
 
 /** What the model has declared with a value. */
 export interface Meaning extends EvenRule {

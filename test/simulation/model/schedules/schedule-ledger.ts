@@ -2,13 +2,13 @@
  * The ledger's part for schedules: what was declared under each name, and which records were
  * appended for a planned time. It doesn't look at the times that the table keeps.
  */
-import { scheduledAtHeader } from "../../../../src/common/api/queues/schedules.js";
-import { decodeRecord } from "../../../../src/common/record.js";
-import type { LogRecord } from "../../../../src/common/record.js";
-import { ScheduleTable } from "../../../../src/state-machine/queues/schedule-table.js";
-import type { ScheduleChange } from "../../../../src/state-machine/queues/schedule-table.js";
-import type { TrueLog, TrueRecord } from "../ledger.js";
-import type { QueueLedgerParts } from "../queues/queue-ledger.js";
+import { scheduledAtHeader } from "../../../../src/common/api/queues/schedules.ts";
+import { decodeRecord } from "../../../../src/common/record.ts";
+import type { LogRecord } from "../../../../src/common/record.ts";
+import { ScheduleTable } from "../../../../src/state-machine/queues/schedule-table.ts";
+import type { ScheduleChange } from "../../../../src/state-machine/queues/schedule-table.ts";
+import type { TrueLog, TrueRecord } from "../ledger.ts";
+import type { QueueLedgerParts } from "../queues/queue-ledger.ts";
 
 /** The value of a schedule that doesn't exist. */
 export const noValue = "none";

@@ -3,17 +3,17 @@
  * records are jobs like any other. planned-times.ts checks them. After the faults, each schedule
  * must run, and is then deleted, so that the cluster can come to rest.
  */
-import type { Call } from "../call.js";
-import type { Feature, Scene } from "../feature.js";
-import type { Handle } from "../handle.js";
-import type { Program } from "../program.js";
-import { lateMsMax } from "../queues/progress.js";
-import { Settings } from "../settings.js";
-import type { SchedulePlan } from "./plan.js";
-import { judgeTimes } from "./planned-times.js";
-import type { Meaning } from "./planned-times.js";
-import { noValue } from "./schedule-ledger.js";
-import type { TrueSchedule } from "./schedule-ledger.js";
+import type { Call } from "../call.ts";
+import type { Feature, Scene } from "../feature.ts";
+import type { Handle } from "../handle.ts";
+import type { Program } from "../program.ts";
+import { lateMsMax } from "../queues/progress.ts";
+import { Settings } from "../settings.ts";
+import type { SchedulePlan } from "./plan.ts";
+import { judgeTimes } from "./planned-times.ts";
+import type { Meaning } from "./planned-times.ts";
+import { noValue } from "./schedule-ledger.ts";
+import type { TrueSchedule } from "./schedule-ledger.ts";
 
 export function schedules(scene: Scene): Feature {
   const plan = scene.world.plan.model?.schedules;

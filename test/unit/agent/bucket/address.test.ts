@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 
-import { openBucket } from "../../../../src/agent/bucket/open-bucket.js";
-import { parseBucketAddress } from "../../../../src/agent/bucket/address.js";
-import { nodeOptions } from "../../../../src/agent/options/options.js";
-import { UsageError } from "../../../../src/common/usage-error.js";
+import { openBucket } from "../../../../src/agent/bucket/open-bucket.ts";
+import { parseBucketAddress } from "../../../../src/agent/bucket/address.ts";
+import { nodeOptions } from "../../../../src/agent/options/options.ts";
+import { UsageError } from "../../../../src/common/usage-error.ts";
 
 test.each([
   ["s3://name", "s3://name", ""],

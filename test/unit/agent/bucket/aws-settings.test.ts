@@ -12,10 +12,10 @@ import { pipeline } from "node:stream";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openBucket } from "../../../../src/agent/bucket/open-bucket.js";
-import { freePort } from "../../../support/cluster/ports.js";
-import { TestAuthority } from "../../../support/security/certificates.js";
-import { errorXml, mockStore, reply } from "./mock-store.js";
+import { openBucket } from "../../../../src/agent/bucket/open-bucket.ts";
+import { freePort } from "../../../support/cluster/ports.ts";
+import { TestAuthority } from "../../../support/security/certificates.ts";
+import { errorXml, mockStore, reply } from "./mock-store.ts";
 
 const { signal } = new AbortController();
 const role =

@@ -6,9 +6,9 @@ import type { AddressInfo, Socket } from "node:net";
 
 import { onTestFinished, vi } from "vitest";
 
-import { openBucket } from "../../../../src/agent/bucket/open-bucket.js";
-import type { Bucket } from "../../../../src/storage/bucket/bucket.js";
-import { s3Environment } from "../../../support/s3-server.js";
+import { openBucket } from "../../../../src/agent/bucket/open-bucket.ts";
+import type { Bucket } from "../../../../src/storage/bucket/bucket.ts";
+import { s3Environment } from "../../../support/s3-server.ts";
 
 export type Answer = (response: ServerResponse, request: IncomingMessage) => unknown;
 

@@ -4,11 +4,11 @@ import { buffer } from "node:stream/consumers";
 
 import { expect, test, vi } from "vitest";
 
-import { md5Of } from "../../../../src/agent/bucket/bodies.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { listAll } from "../../../../src/storage/bucket/bucket.js";
-import { errorXml, mockBucket, reply } from "./mock-store.js";
-import type { Answer } from "./mock-store.js";
+import { md5Of } from "../../../../src/agent/bucket/bodies.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { listAll } from "../../../../src/storage/bucket/bucket.ts";
+import { errorXml, mockBucket, reply } from "./mock-store.ts";
+import type { Answer } from "./mock-store.ts";
 
 const { signal } = new AbortController();
 const long = { timeout: 60_000 };

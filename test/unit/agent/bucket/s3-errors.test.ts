@@ -5,11 +5,11 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openBucket } from "../../../../src/agent/bucket/open-bucket.js";
-import { bucketErrorOf } from "../../../../src/agent/bucket/s3-errors.js";
-import { freePort } from "../../../support/cluster/ports.js";
-import { s3Environment } from "../../../support/s3-server.js";
-import { errorXml, mockBucket, mockStore, reply } from "./mock-store.js";
+import { openBucket } from "../../../../src/agent/bucket/open-bucket.ts";
+import { bucketErrorOf } from "../../../../src/agent/bucket/s3-errors.ts";
+import { freePort } from "../../../support/cluster/ports.ts";
+import { s3Environment } from "../../../support/s3-server.ts";
+import { errorXml, mockBucket, mockStore, reply } from "./mock-store.ts";
 
 const { signal } = new AbortController();
 const bytes = [Buffer.from("x")];

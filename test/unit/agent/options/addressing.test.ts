@@ -9,8 +9,8 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { advertised, bindable, listenAt } from "../../../../src/agent/options/addressing.js";
-import type { Host } from "../../../../src/agent/options/addressing.js";
+import { advertised, bindable, listenAt } from "../../../../src/agent/options/addressing.ts";
+import type { Host } from "../../../../src/agent/options/addressing.ts";
 
 interface Network {
   /** What the host's name resolves to. */
@@ -92,6 +92,6 @@ test("nobody else can take the chosen port before the node listens on it", async
 
 test("workers of node:cluster get different ports", async () => {
   const program = join(import.meta.dirname, "cluster-ports.mjs");
-  const { stdout } = await promisify(execFile)(process.execPath, ["--import", "tsx", program]);
+  const { stdout } = await promisify(execFile)(process.execPath, [program]);
   expect(new Set(stdout.split(" ")).size).toBe(2);
 }, 60_000);

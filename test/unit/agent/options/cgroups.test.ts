@@ -1,7 +1,7 @@
 /** Which limit of which cgroup counts as the memory of a container. */
 import { expect, test } from "vitest";
 
-import { hardLimitBytes } from "../../../../src/agent/options/cgroups.js";
+import { hardLimitBytes } from "../../../../src/agent/options/cgroups.ts";
 
 const none = "9223372036854771712";
 const hard = "memory/memory.limit_in_bytes";

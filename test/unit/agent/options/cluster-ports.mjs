@@ -2,7 +2,7 @@
 import cluster from "node:cluster";
 import { once } from "node:events";
 
-import { bindable } from "../../../../src/agent/options/addressing.js";
+import { bindable } from "../../../../src/agent/options/addressing.ts";
 
 if (cluster.isPrimary) {
   const workers = [cluster.fork(), cluster.fork()];

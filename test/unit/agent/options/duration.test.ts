@@ -1,11 +1,11 @@
 /** Durations, in flags, in the environment and in the options file. */
 import { expect, test } from "vitest";
 
-import { formatDuration, parseDuration } from "../../../../src/common/text/duration.js";
-import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
-import { optionTable } from "../../../../src/agent/options/option-table.js";
-import { optionKeys, parseOption } from "../../../../src/agent/options/options.js";
-import { UsageError } from "../../../../src/common/usage-error.js";
+import { formatDuration, parseDuration } from "../../../../src/common/text/duration.ts";
+import { resolveOptions } from "../../../../src/agent/options/option-sources.ts";
+import { optionTable } from "../../../../src/agent/options/option-table.ts";
+import { optionKeys, parseOption } from "../../../../src/agent/options/options.ts";
+import { UsageError } from "../../../../src/common/usage-error.ts";
 
 test.each([
   ["500ms", 500],

@@ -1,8 +1,8 @@
 /** The option that gives a gateway a gRPC port. */
 import { expect, test } from "vitest";
 
-import { gatewayOptions } from "../../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
+import { gatewayOptions } from "../../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../../src/agent/options/option-sources.ts";
 
 function proxyAddressWith(env: Readonly<Record<string, string>>): string | undefined {
   const inputs = { argv: { join: "127.0.0.1:8400" }, env, hostname: "a", readFile: () => "" };

@@ -1,15 +1,15 @@
 /** `--memory-bytes` decides the defaults of other options. */
 import { expect, test } from "vitest";
 
-import { peerMessageBytesMax } from "../../../../src/agent/node-core.js";
-import { httpOptions } from "../../../../src/agent/options/gateway-options.js";
+import { peerMessageBytesMax } from "../../../../src/agent/node-core.ts";
+import { httpOptions } from "../../../../src/agent/options/gateway-options.ts";
 import {
   containerMemoryBytes,
   hasCompressionThread,
   rpcMemoryOf,
-} from "../../../../src/agent/options/memory.js";
-import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
-import { resolveHttpOptions } from "../../../../src/http/options.js";
+} from "../../../../src/agent/options/memory.ts";
+import { resolveOptions } from "../../../../src/agent/options/option-sources.ts";
+import { resolveHttpOptions } from "../../../../src/http/options.ts";
 
 const mebibyte = 2 ** 20;
 

@@ -4,17 +4,17 @@ import { expect, test } from "vitest";
 import {
   gatewayOptionKeys,
   nodeOptionKeys,
-} from "../../../../src/agent/options/gateway-options.js";
-import { allowedHosts, refuseExposure } from "../../../../src/agent/options/open-server.js";
-import { optionTable } from "../../../../src/agent/options/option-table.js";
+} from "../../../../src/agent/options/gateway-options.ts";
+import { allowedHosts, refuseExposure } from "../../../../src/agent/options/open-server.ts";
+import { optionTable } from "../../../../src/agent/options/option-table.ts";
 import {
   completeOptions,
   gatewayListeners,
   nodeListeners,
   optionKeys,
   parseOption,
-} from "../../../../src/agent/options/options.js";
-import type { OptionValues } from "../../../../src/agent/options/options.js";
+} from "../../../../src/agent/options/options.ts";
+import type { OptionValues } from "../../../../src/agent/options/options.ts";
 
 const certificate = { tlsCa: "ca.pem", tlsCert: "a.pem", tlsKey: "a-key.pem" };
 const listeners = [...nodeListeners, ...gatewayListeners];

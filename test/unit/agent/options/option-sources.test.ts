@@ -3,14 +3,14 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { mebibyte } from "../../../../src/agent/options/option-kinds.js";
-import { describeSource, resolveOptions } from "../../../../src/agent/options/option-sources.js";
+import { mebibyte } from "../../../../src/agent/options/option-kinds.ts";
+import { describeSource, resolveOptions } from "../../../../src/agent/options/option-sources.ts";
 import type {
   OptionInputs,
   ResolvedOptions,
-} from "../../../../src/agent/options/option-sources.js";
-import { decodeText } from "../../../../src/common/text/decode.js";
-import { UsageError } from "../../../../src/common/usage-error.js";
+} from "../../../../src/agent/options/option-sources.ts";
+import { decodeText } from "../../../../src/common/text/decode.ts";
+import { UsageError } from "../../../../src/common/usage-error.ts";
 
 function resolve(
   inputs: Partial<Omit<OptionInputs, "readFile">> & { readonly file?: string | Buffer },

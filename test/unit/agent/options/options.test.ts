@@ -7,9 +7,9 @@ import { join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
-import { mebibyte } from "../../../../src/agent/options/option-kinds.js";
-import type { OptionRow } from "../../../../src/agent/options/option-kinds.js";
-import { optionTable } from "../../../../src/agent/options/option-table.js";
+import { mebibyte } from "../../../../src/agent/options/option-kinds.ts";
+import type { OptionRow } from "../../../../src/agent/options/option-kinds.ts";
+import { optionTable } from "../../../../src/agent/options/option-table.ts";
 import {
   completeOptions,
   environmentNameOf,
@@ -17,8 +17,8 @@ import {
   nodeOptions,
   optionKeys,
   parseOption,
-} from "../../../../src/agent/options/options.js";
-import { UsageError } from "../../../../src/common/usage-error.js";
+} from "../../../../src/agent/options/options.ts";
+import { UsageError } from "../../../../src/common/usage-error.ts";
 
 describe("the option table", () => {
   const rows = Object.entries<OptionRow>(optionTable);

@@ -1,8 +1,8 @@
 /** A settings file means what it says, or is refused. Its secrets must not reach a log. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { withEntryLine } from "../../../../src/agent/options/access-file.js";
-import { readSettings } from "../../../../src/agent/options/settings-file.js";
+import { withEntryLine } from "../../../../src/agent/options/access-file.ts";
+import { readSettings } from "../../../../src/agent/options/settings-file.ts";
 
 const fileOf = (text: string) => readSettings("access file", "a.yaml", () => text);
 const read = (text: string): unknown => fileOf(text).content;

@@ -1,8 +1,8 @@
 /** Random commands at random moments, even while the cluster forms or is being rescued. */
 import { test } from "vitest";
 
-import { stride } from "../../../support/sample.js";
-import { ComposeWorld } from "./compose-world.js";
+import { stride } from "../../../support/sample.ts";
+import { ComposeWorld } from "./compose-world.ts";
 
 const seeds = Array.from({ length: 40 / stride(10) }, (_, at) => at + 1);
 

@@ -4,23 +4,23 @@
  */
 import { expect } from "vitest";
 
-import { nodeOptions } from "../../../../src/agent/options/options.js";
-import { SlotHost } from "../../../../src/agent/slots/slot-host.js";
-import type { SlotAssignment, SlotNode } from "../../../../src/agent/slots/slot-host.js";
-import { Volume } from "../../../../src/agent/slots/volume.js";
-import { present } from "../../../../src/common/assert.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import type { Finding } from "../../../../src/service/explain/types.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import type { CrashMode } from "../../../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../../src/testing/simulated/node.js";
-import { SimulatedProcess } from "../../../../src/testing/simulated/process.js";
-import { Simulation } from "../../../../src/testing/simulation.js";
-import { DiskUser, SharedDisk } from "./shared-disk.js";
+import { nodeOptions } from "../../../../src/agent/options/options.ts";
+import { SlotHost } from "../../../../src/agent/slots/slot-host.ts";
+import type { SlotAssignment, SlotNode } from "../../../../src/agent/slots/slot-host.ts";
+import { Volume } from "../../../../src/agent/slots/volume.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import type { Finding } from "../../../../src/service/explain/types.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import type { CrashMode } from "../../../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
+import { SimulatedProcess } from "../../../../src/testing/simulated/process.ts";
+import { Simulation } from "../../../../src/testing/simulation.ts";
+import { DiskUser, SharedDisk } from "./shared-disk.ts";
 
 const service = "service:8400";
 /** The unit of the hosts' waits. A rescue starts after 16 of them, and a deletion after 52. */

@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 
-import type { CrashMode } from "../../../../src/testing/simulated/disk.js";
-import { stride } from "../../../support/sample.js";
-import { ComposeWorld } from "./compose-world.js";
+import type { CrashMode } from "../../../../src/testing/simulated/disk.ts";
+import { stride } from "../../../support/sample.ts";
+import { ComposeWorld } from "./compose-world.ts";
 
 const modes: readonly CrashMode[] = ["kill", "lose-unsynced", "keep-some"];
 /** The steps of the nodes themselves are many, and other tests crash at each of them. */

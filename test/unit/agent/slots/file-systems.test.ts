@@ -1,8 +1,8 @@
 /** Which file systems may hold slots, and which options go with them. */
 import { expect, test } from "vitest";
 
-import { completeOptions, nodeOptions } from "../../../../src/agent/options/options.js";
-import { refuseUntrusted } from "../../../../src/agent/slots/file-systems.js";
+import { completeOptions, nodeOptions } from "../../../../src/agent/options/options.ts";
+import { refuseUntrusted } from "../../../../src/agent/slots/file-systems.ts";
 
 test("local file systems are allowed, also if the system reports their type with a sign", () => {
   for (const type of [0xef53n, 0x9123683en, BigInt.asIntN(32, 0x9123683en)]) {

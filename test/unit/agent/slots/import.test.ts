@@ -1,23 +1,23 @@
 /** A node moves from its own directory into a slot, and at most one copy can ever be started. */
 import { describe, expect, test } from "vitest";
 
-import { claim } from "../../../../src/agent/slots/claim.js";
-import { importNode } from "../../../../src/agent/slots/import.js";
-import { Volume } from "../../../../src/agent/slots/volume.js";
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
+import { claim } from "../../../../src/agent/slots/claim.ts";
+import { importNode } from "../../../../src/agent/slots/import.ts";
+import { Volume } from "../../../../src/agent/slots/volume.ts";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
 import {
   noFormation,
   readIdentity,
   refuseLostIdentity,
   writeIdentity,
-} from "../../../../src/storage/identity.js";
-import type { Identity } from "../../../../src/storage/identity.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { CrashMode } from "../../../../src/testing/simulated/disk.js";
-import { quickDisk } from "../../storage/simulated.js";
-import { DiskUser, SharedDisk } from "./shared-disk.js";
+} from "../../../../src/storage/identity.ts";
+import type { Identity } from "../../../../src/storage/identity.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { CrashMode } from "../../../../src/testing/simulated/disk.ts";
+import { quickDisk } from "../../storage/simulated.ts";
+import { DiskUser, SharedDisk } from "./shared-disk.ts";
 
 const identity: Identity = {
   nodeId: "n1",

@@ -1,8 +1,8 @@
 /** A simulated disk that several processes share, with a lock for each of its directories. */
-import { DiskError } from "../../../../src/storage/disk/disk.js";
-import type { Disk, DiskFile } from "../../../../src/storage/disk/disk.js";
-import { ReadLatency } from "../../../../src/storage/disk/read-latency.js";
-import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { DiskError } from "../../../../src/storage/disk/disk.ts";
+import type { Disk, DiskFile } from "../../../../src/storage/disk/disk.ts";
+import { ReadLatency } from "../../../../src/storage/disk/read-latency.ts";
+import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
 
 const never = async <T>(): Promise<T> => new Promise<T>(() => undefined);
 const reading = new Set(["open", "list", "read", "size", "freeBytes"]);

@@ -1,11 +1,11 @@
 /** What replicas do with their slots after Compose's commands, on whole simulated nodes. */
 import { describe, expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { ComposeWorld, timeoutMs } from "./compose-world.js";
-import type { Replica } from "./compose-world.js";
+import { present } from "../../../../src/common/assert.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { ComposeWorld, timeoutMs } from "./compose-world.ts";
+import type { Replica } from "./compose-world.ts";
 
 async function cluster(count: number, seed = 1): Promise<ComposeWorld> {
   const world = new ComposeWorld(seed);

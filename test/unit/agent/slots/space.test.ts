@@ -1,7 +1,7 @@
 /** Scaling up on a disk that has space for only some of the new replicas. */
 import { expect, test } from "vitest";
 
-import { ComposeWorld, timeoutMs } from "./compose-world.js";
+import { ComposeWorld, timeoutMs } from "./compose-world.ts";
 
 /** One replica, on a disk with this much free space above the reserve, in multiples of its slot. */
 async function crowded(copies: number, seed = 1) {

@@ -3,10 +3,10 @@ import { Readable } from "node:stream";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { json, JsonValue, ProglogError } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { intercept } from "../../client/core/apply-world.js";
-import { runWith } from "./run-with.js";
+import { json, JsonValue, ProglogError } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { intercept } from "../../client/core/apply-world.ts";
+import { runWith } from "./run-with.ts";
 
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1 });

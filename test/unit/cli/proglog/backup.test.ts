@@ -10,24 +10,24 @@ import {
   locationOf,
   openBackup,
   withDiskErrors,
-} from "../../../../src/cli/proglog/backup/backup-location.js";
-import { UsageError } from "../../../../src/common/usage-error.js";
-import { BackupProgress, roundBytes } from "../../../../src/cli/proglog/backup/backup-progress.js";
-import { backupOptions } from "../../../../src/cli/proglog/backup/backup.js";
-import { LogSource } from "../../../../src/cli/proglog/backup/log-source.js";
-import { restore, restoreOptions } from "../../../../src/cli/proglog/backup/restore.js";
-import { exitCodeOf, exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { cutOut, decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import { BackupWriter } from "../../../../src/storage/backup-file.js";
-import type { BackupSummary } from "../../../../src/storage/backup-file.js";
-import { readWholeFile } from "../../../../src/storage/disk/disk.js";
-import { inspectDirectory } from "../../../../src/storage/inspect/inspect.js";
-import { freePorts } from "../../../support/cluster/ports.js";
-import { all } from "../../client/defaults/world.js";
-import { FakeCluster, refusal } from "../../client/grpc/fake-cluster.js";
-import { manualClock, quickDisk } from "../../storage/simulated.js";
+} from "../../../../src/cli/proglog/backup/backup-location.ts";
+import { UsageError } from "../../../../src/common/usage-error.ts";
+import { BackupProgress, roundBytes } from "../../../../src/cli/proglog/backup/backup-progress.ts";
+import { backupOptions } from "../../../../src/cli/proglog/backup/backup.ts";
+import { LogSource } from "../../../../src/cli/proglog/backup/log-source.ts";
+import { restore, restoreOptions } from "../../../../src/cli/proglog/backup/restore.ts";
+import { exitCodeOf, exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import { cutOut, decodeBatch, encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import { BackupWriter } from "../../../../src/storage/backup-file.ts";
+import type { BackupSummary } from "../../../../src/storage/backup-file.ts";
+import { readWholeFile } from "../../../../src/storage/disk/disk.ts";
+import { inspectDirectory } from "../../../../src/storage/inspect/inspect.ts";
+import { freePorts } from "../../../support/cluster/ports.ts";
+import { all } from "../../client/defaults/world.ts";
+import { FakeCluster, refusal } from "../../client/grpc/fake-cluster.ts";
+import { manualClock, quickDisk } from "../../storage/simulated.ts";
 
 let directory: string;
 

@@ -1,9 +1,9 @@
 /** What `proglog logs`, `cursors`, `members` and `transfer-leader` ask for, and what they print. */
 import { expect, test } from "vitest";
 
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { runWith } from "./run-with.js";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { runWith } from "./run-with.ts";
 
 type Call = readonly [name: string, ...given: unknown[]];
 

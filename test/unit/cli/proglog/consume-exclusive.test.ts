@@ -6,11 +6,11 @@ import { PassThrough } from "node:stream";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestClient } from "../../../../src/testing/index.js";
-import { surroundingsOf } from "./run-with.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestClient } from "../../../../src/testing/index.ts";
+import { surroundingsOf } from "./run-with.ts";
 
 interface Reader {
   readonly client: TestClient;

@@ -6,17 +6,17 @@ import { Writable } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import type { ProglogContext } from "../../../../src/cli/proglog/process-context.js";
-import type { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.js";
-import { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
-import { ConsumedRecord } from "../../../../src/client/grpc/record.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { ManualClock } from "../../client/manual-clock.js";
-import { runWith } from "./run-with.js";
-import type { Ended } from "./run-with.js";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import type { ProglogContext } from "../../../../src/cli/proglog/process-context.ts";
+import type { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.ts";
+import { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.ts";
+import { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
+import { runWith } from "./run-with.ts";
+import type { Ended } from "./run-with.ts";
 
 /** A log with three records, and where its cursor was moved. */
 class Jobs {

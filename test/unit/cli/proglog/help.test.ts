@@ -1,7 +1,7 @@
 /** The help that a usage error points to, and the help of one action. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { runWith } from "./run-with.js";
+import { runWith } from "./run-with.ts";
 
 test.each([
   [["consume", "--form", "1"], "proglog consume --help"],

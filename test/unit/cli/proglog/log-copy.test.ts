@@ -1,13 +1,13 @@
 /** A backup of one log loses no key and brings none back, though compaction runs meanwhile. */
 import { expect, test } from "vitest";
 
-import { copyLog } from "../../../../src/cli/proglog/backup/log-copy.js";
-import type { LogCopy } from "../../../../src/cli/proglog/backup/log-copy.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { holeOf } from "../../../../src/common/holes.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { BackupWriter } from "../../../../src/storage/backup-file.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { copyLog } from "../../../../src/cli/proglog/backup/log-copy.ts";
+import type { LogCopy } from "../../../../src/cli/proglog/backup/log-copy.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { BackupWriter } from "../../../../src/storage/backup-file.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 const log = { name: "state", retentionBytes: 0, retentionMs: 0, compact: true, tombstoneMs: 1000 };
 const records = encodeRecords([{ value: Buffer.from("a") }]);

@@ -3,12 +3,12 @@ import { PassThrough } from "node:stream";
 
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { drained } from "../../../support/drained.js";
-import { surroundingsOf } from "./run-with.js";
-import type { Ended } from "./run-with.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { drained } from "../../../support/drained.ts";
+import { surroundingsOf } from "./run-with.ts";
+import type { Ended } from "./run-with.ts";
 
 let cluster: TestCluster;
 

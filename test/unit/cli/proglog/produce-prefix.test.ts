@@ -3,9 +3,9 @@ import { PassThrough } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { surroundingsOf } from "./run-with.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { surroundingsOf } from "./run-with.ts";
 
 const modes = [
   { flags: [], lineOf: (text: string) => `${text}\n` },

@@ -3,10 +3,10 @@ import { PassThrough } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import type { Client } from "../../../../src/client/client.js";
-import { ManualClock } from "../../client/manual-clock.js";
-import { surroundingsOf } from "./run-with.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import type { Client } from "../../../../src/client/client.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
+import { surroundingsOf } from "./run-with.ts";
 
 /** A batch with the line "outage" is never answered. */
 async function start({ isPiped = true, isReachable = true } = {}) {

@@ -3,11 +3,11 @@ import { PassThrough, Readable } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { JsonValue } from "../../../../src/client/grpc/record.js";
-import type { RecordInput } from "../../../../src/client/grpc/record.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { runWith } from "./run-with.js";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import { JsonValue } from "../../../../src/client/grpc/record.ts";
+import type { RecordInput } from "../../../../src/client/grpc/record.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { runWith } from "./run-with.ts";
 
 /** What happens to a batch with one of these values. The first of them decides. */
 const failures: Readonly<Record<string, ProglogError>> = {

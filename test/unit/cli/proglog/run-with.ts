@@ -3,11 +3,11 @@ import { PassThrough, Readable } from "node:stream";
 
 import { expect } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import type { ProglogContext } from "../../../../src/cli/proglog/process-context.js";
-import type { Client } from "../../../../src/client/client.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import { drained } from "../../../support/drained.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import type { ProglogContext } from "../../../../src/cli/proglog/process-context.ts";
+import type { Client } from "../../../../src/client/client.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import { drained } from "../../../support/drained.ts";
 
 export interface Ended {
   readonly code: number;

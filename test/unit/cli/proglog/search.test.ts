@@ -8,17 +8,17 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import type { ProglogContext } from "../../../../src/cli/proglog/process-context.js";
-import { ClientLog } from "../../../../src/client/grpc/client-log.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { freePort } from "../../../support/cluster/ports.js";
-import { drained } from "../../../support/drained.js";
-import { surroundingsOf } from "./run-with.js";
-import type { Ended } from "./run-with.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import type { ProglogContext } from "../../../../src/cli/proglog/process-context.ts";
+import { ClientLog } from "../../../../src/client/grpc/client-log.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { freePort } from "../../../support/cluster/ports.ts";
+import { drained } from "../../../support/drained.ts";
+import { surroundingsOf } from "./run-with.ts";
+import type { Ended } from "./run-with.ts";
 
 let dataDir: string;
 let node: EmbeddedNode;

@@ -1,8 +1,8 @@
 /** A backup from a node that is slow to say which cluster it belongs to. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { LogSource } from "../../../../src/cli/proglog/backup/log-source.js";
-import { startLoopback, testClusterId } from "../../rpc/loopback.js";
+import { LogSource } from "../../../../src/cli/proglog/backup/log-source.ts";
+import { startLoopback, testClusterId } from "../../rpc/loopback.ts";
 
 test("a backup asks again if its first question gets no answer in time", async () => {
   const { address, world } = await startLoopback();

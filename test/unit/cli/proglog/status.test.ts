@@ -1,7 +1,7 @@
 /** What `proglog status` and `proglog cursors` say about the logs of a cluster. */
 import { expect, test } from "vitest";
 
-import { runWith } from "./run-with.js";
+import { runWith } from "./run-with.ts";
 
 const node = { id: "a", name: "n1" };
 const status = {

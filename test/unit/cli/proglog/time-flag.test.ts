@@ -1,7 +1,7 @@
 /** Times in flags: relative ones, local ones, and those with a zone. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { parseTime } from "../../../../src/cli/proglog/time-flag.js";
+import { parseTime } from "../../../../src/cli/proglog/time-flag.ts";
 
 const nowMs = Date.parse("2026-03-01T10:00:00Z");
 

@@ -1,15 +1,15 @@
 /** What commands say while they wait. */
 import { expect, test, vi } from "vitest";
 
-import { BackupProgress } from "../../../../src/cli/proglog/backup/backup-progress.js";
-import { sleep } from "../../../../src/common/clock.js";
-import type { Clock } from "../../../../src/common/clock.js";
-import { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.js";
-import { BucketError } from "../../../../src/storage/bucket/bucket.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedProcess } from "../../../../src/testing/simulated/process.js";
-import { Simulation } from "../../../../src/testing/simulation.js";
-import { runWith } from "./run-with.js";
+import { BackupProgress } from "../../../../src/cli/proglog/backup/backup-progress.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import type { Clock } from "../../../../src/common/clock.ts";
+import { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.ts";
+import { BucketError } from "../../../../src/storage/bucket/bucket.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedProcess } from "../../../../src/testing/simulated/process.ts";
+import { Simulation } from "../../../../src/testing/simulation.ts";
+import { runWith } from "./run-with.ts";
 
 async function simulated<T>(work: (clock: Clock) => Promise<T>): Promise<T> {
   const simulation = new Simulation(setImmediate);

@@ -4,15 +4,15 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { Client } from "../../../../src/client/client.js";
-import { OpenAppends } from "../../../../src/client/core/appends/append-order.js";
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import { HeldJob } from "../../../../src/client/core/queues/job.js";
-import type { AnyJob, LeaseHolder } from "../../../../src/client/core/queues/job.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/manual-nodes.js";
-import { range, simulated, textsOf } from "../pipelines/fixture.js";
-import { scripted } from "./scripted.js";
+import type { Client } from "../../../../src/client/client.ts";
+import { OpenAppends } from "../../../../src/client/core/appends/append-order.ts";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { HeldJob } from "../../../../src/client/core/queues/job.ts";
+import type { AnyJob, LeaseHolder } from "../../../../src/client/core/queues/job.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { watch } from "../grpc/manual-nodes.ts";
+import { range, simulated, textsOf } from "../pipelines/fixture.ts";
+import { scripted } from "./scripted.ts";
 
 function jobOf(client: Client): AnyJob {
   const holder = { calls: partsOf(client).calls, place: { log: "a", name: "q" }, all: new Set() };

@@ -1,11 +1,11 @@
 /** The rules of the append engine, over both transports: batches, retries, deadlines and aborts. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
-import { scripted } from "./scripted.js";
-import type { Reply, Scripted } from "./scripted.js";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { watch } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
+import { scripted } from "./scripted.ts";
+import type { Reply, Scripted } from "./scripted.ts";
 
 const clients = Object.entries(scripted);
 const lostAnswer: Reply = { appliedBut: "lost" };

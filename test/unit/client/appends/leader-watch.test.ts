@@ -1,8 +1,8 @@
 /** How `Client` notices a node that hangs, without giving a slow leader more work. */
 import { expect, test } from "vitest";
 
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { simulated } from "../pipelines/fixture.js";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { simulated } from "../pipelines/fixture.ts";
 
 test("all waiting appends share local questions to followers, with growing pauses", async () => {
   const nodes = new ManualNodes();

@@ -1,12 +1,12 @@
 /** The same tries give the same error, for plain, series and atomic appends of both clients. */
 import { describe, expect, test } from "vitest";
 
-import type { Client } from "../../../../src/client/client.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/manual-nodes.js";
-import { scripted } from "./scripted.js";
-import type { Reply } from "./scripted.js";
+import type { Client } from "../../../../src/client/client.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { watch } from "../grpc/manual-nodes.ts";
+import { scripted } from "./scripted.ts";
+import type { Reply } from "./scripted.ts";
 
 type Terms = NonNullable<Parameters<Client["produceBatch"]>[1]>;
 

@@ -1,14 +1,14 @@
 /** A program that awaits `ready()` never gets so far ahead that its calls run out of time. */
 import { describe, expect, test } from "vitest";
 
-import type { Client } from "../../../../src/client/client.js";
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/manual-nodes.js";
-import { endsOf, range, simulated } from "../pipelines/fixture.js";
-import { scripted } from "./scripted.js";
+import type { Client } from "../../../../src/client/client.ts";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { watch } from "../grpc/manual-nodes.ts";
+import { endsOf, range, simulated } from "../pipelines/fixture.ts";
+import { scripted } from "./scripted.ts";
 
 type Step = (log: ClientLog, after: CursorRecord, client: Client) => Promise<unknown>;
 

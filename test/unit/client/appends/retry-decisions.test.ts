@@ -5,16 +5,16 @@ import {
   afterAppends,
   AppendOrder,
   OpenAppends,
-} from "../../../../src/client/core/appends/append-order.js";
-import { CallTracker, isUndelivered } from "../../../../src/client/core/appends/call-tracker.js";
-import { Delivery } from "../../../../src/client/core/appends/delivery.js";
-import { UnknownOutcomes } from "../../../../src/client/core/appends/unknown-outcomes.js";
-import { KnownPosition } from "../../../../src/client/core/appends/known-position.js";
-import { Readiness } from "../../../../src/client/core/appends/workload.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { watch } from "../grpc/manual-nodes.js";
-import { ManualClock, turns } from "../manual-clock.js";
+} from "../../../../src/client/core/appends/append-order.ts";
+import { CallTracker, isUndelivered } from "../../../../src/client/core/appends/call-tracker.ts";
+import { Delivery } from "../../../../src/client/core/appends/delivery.ts";
+import { UnknownOutcomes } from "../../../../src/client/core/appends/unknown-outcomes.ts";
+import { KnownPosition } from "../../../../src/client/core/appends/known-position.ts";
+import { Readiness } from "../../../../src/client/core/appends/workload.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { watch } from "../grpc/manual-nodes.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 const parts = [
   { expectedOffset: 1 },

@@ -1,9 +1,9 @@
 /** Both clients, with servers that answer each try of an append as a test has listed. */
-import type { Client } from "../../../../src/client/client.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { manualHttp } from "../fetch/manual-http.js";
-import { ManualNodes } from "../grpc/manual-nodes.js";
-import type { ManualClock } from "../manual-clock.js";
+import type { Client } from "../../../../src/client/client.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { manualHttp } from "../fetch/manual-http.ts";
+import { ManualNodes } from "../grpc/manual-nodes.ts";
+import type { ManualClock } from "../manual-clock.ts";
 
 /** For the client, a lost request and a lost answer look the same. Over gRPC, so does a 502. */
 type Failure = ProglogError | "lost" | "bad gateway";

@@ -1,10 +1,10 @@
 /** What appends share before they are sent: the id of their log, and the cluster's position. */
 import { expect, test } from "vitest";
 
-import { KnownPosition } from "../../../../src/client/core/appends/known-position.js";
-import { manualHttp, watch } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock } from "../manual-clock.js";
+import { KnownPosition } from "../../../../src/client/core/appends/known-position.ts";
+import { manualHttp, watch } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 test("the first appends to a log share one lookup", async () => {
   const { client, next, requests } = manualHttp();

@@ -4,11 +4,11 @@
  */
 import { expect, test, vi } from "vitest";
 
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import { manualHttp, timestamp } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { manualHttp, timestamp } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
 
 const unknown = { outcome: "unknown" };
 

@@ -1,14 +1,14 @@
 /** Appends report their true outcome after unexpected responses, such as those of proxies. */
 import { expect, test, vi } from "vitest";
 
-import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.js";
-import { seriesCountMax } from "../../../../src/common/api/series.js";
-import { refusedWith } from "../../../support/refused.js";
-import { manualHttp } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { range, simulated } from "../pipelines/fixture.js";
-import { all } from "../queues/cluster.js";
+import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.ts";
+import { seriesCountMax } from "../../../../src/common/api/series.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { manualHttp } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { range, simulated } from "../pipelines/fixture.ts";
+import { all } from "../queues/cluster.ts";
 
 test.each([
   [404, "not_applied"],

@@ -1,7 +1,7 @@
 /** `apply` validates everything before its first change, including rules that mislead. */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../../src/testing/index.js";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test.each([
   { cron: "0 3 * * *", timeZone: "BST", dryRun: false },

@@ -3,10 +3,10 @@ import { PassThrough } from "node:stream";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { surroundingsOf } from "../../cli/proglog/run-with.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { surroundingsOf } from "../../cli/proglog/run-with.ts";
 
 let cluster: TestCluster;
 

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { json, startNode } from "../../../../src/index.js";
-import type { Client, EmbeddedNode, LogSettings } from "../../../../src/index.js";
-import { all } from "../queues/cluster.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { json, startNode } from "../../../../src/index.ts";
+import type { Client, EmbeddedNode, LogSettings } from "../../../../src/index.ts";
+import { all } from "../queues/cluster.ts";
 
 const numbers = z.number();
 const patience = { timeout: 50_000 };

@@ -5,15 +5,15 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { RecordSearch } from "../../../../src/dashboard/data/search.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { searchPage } from "../../../../src/service/keys/search.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { all } from "../queues/cluster.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { RecordSearch } from "../../../../src/dashboard/data/search.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { searchPage } from "../../../../src/service/keys/search.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { all } from "../queues/cluster.ts";
 
 let directory: string;
 let node: EmbeddedNode;

@@ -8,15 +8,15 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { restore } from "../../../../src/cli/proglog/backup/restore.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { holeOf } from "../../../../src/common/holes.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import { startNode } from "../../../../src/index.js";
-import type { Client, ConsumeOptions, EmbeddedNode } from "../../../../src/index.js";
-import { BackupWriter } from "../../../../src/storage/backup-file.js";
-import { all } from "../queues/cluster.js";
+import { restore } from "../../../../src/cli/proglog/backup/restore.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { Client, ConsumeOptions, EmbeddedNode } from "../../../../src/index.ts";
+import { BackupWriter } from "../../../../src/storage/backup-file.ts";
+import { all } from "../queues/cluster.ts";
 
 const billion = 1_000_000_000;
 const [first, second, end] = [billion, 2 * billion, 3 * billion];

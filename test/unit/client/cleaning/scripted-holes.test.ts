@@ -1,14 +1,14 @@
 /** Consumers and tables over gRPC, at nodes that send exactly the holes that the test chooses. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { holeOf, stubAt } from "../../../../src/common/holes.js";
-import { decodeFrom, encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { watch, watchLoop } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
+import { present } from "../../../../src/common/assert.ts";
+import { holeOf, stubAt } from "../../../../src/common/holes.ts";
+import { decodeFrom, encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { watch, watchLoop } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
 
 const billion = 1_000_000_000;
 const hole = (from: number, to: number): RecordBatch => holeOf(from, to - from, 0);

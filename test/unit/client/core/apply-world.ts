@@ -5,10 +5,10 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode, LogSpec } from "../../../../src/index.js";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode, LogSpec } from "../../../../src/index.ts";
 
 const tokenOf = (right: string): string => right.padEnd(16, "0");
 

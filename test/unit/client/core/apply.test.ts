@@ -1,12 +1,12 @@
 /** `apply()` of both clients, on a real node. */
 import { describe, expect, test } from "vitest";
 
-import { applySpec } from "../../../../src/client/core/apply/apply.js";
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import { json } from "../../../../src/index.js";
-import type { ClusterSpec } from "../../../../src/index.js";
-import { intercept, useNode } from "./apply-world.js";
-import { clientKinds } from "../cursors/world.js";
+import { applySpec } from "../../../../src/client/core/apply/apply.ts";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { json } from "../../../../src/index.ts";
+import type { ClusterSpec } from "../../../../src/index.ts";
+import { intercept, useNode } from "./apply-world.ts";
+import { clientKinds } from "../cursors/world.ts";
 
 const connect = useNode();
 const daily = { cron: "0  7 1 6 *", value: { kind: "digest" } };

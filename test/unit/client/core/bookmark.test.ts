@@ -5,12 +5,12 @@ import {
   Bookmark,
   checkFingerprint,
   isReplaced,
-} from "../../../../src/client/core/consumers/bookmark.js";
-import type { Fingerprint } from "../../../../src/client/core/consumers/bookmark.js";
-import { linesOf, manualHttp, shown, watchLoop } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
+} from "../../../../src/client/core/consumers/bookmark.ts";
+import type { Fingerprint } from "../../../../src/client/core/consumers/bookmark.ts";
+import { linesOf, manualHttp, shown, watchLoop } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
 
 const mark: Fingerprint = { offset: 6, timestampMs: 5, digest: () => "a" };
 

@@ -1,10 +1,10 @@
 /** How many calls a job, a commit and a read of a key take, and what happens if those fail. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
-import { fail, start } from "../queues/cluster.js";
+import { LogReads } from "../../../../src/client/grpc/consume/log-reads.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { SimulatedChannels } from "../../../../src/testing/simulated/channel.ts";
+import { fail, start } from "../queues/cluster.ts";
 
 type Send = (request: object) => Promise<unknown>;
 type Detour = (request: Record<string, unknown>, send: Send) => Promise<unknown>;

@@ -1,10 +1,10 @@
 /** How the servers of a client vote on its cluster. */
 import { expect, test } from "vitest";
 
-import { ClusterChoice } from "../../../../src/client/core/cluster-choice.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { unlessAborted } from "../../../../src/common/abort.js";
-import { ManualClock } from "../manual-clock.js";
+import { ClusterChoice } from "../../../../src/client/core/cluster-choice.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { unlessAborted } from "../../../../src/common/abort.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 /** The clusters O and R have three voters with a leader each, and R was recovered from O. */
 const known: Record<string, object> = {

@@ -1,12 +1,12 @@
 /** Which cluster a client uses behind a tunnel, and after a recovery. */
 import { expect, test } from "vitest";
 
-import { ClusterChoice } from "../../../../src/client/core/cluster-choice.js";
-import { verdictOf } from "../../../../src/client/core/cluster-rules.js";
-import type { CastBallot } from "../../../../src/client/core/cluster-rules.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { ManualClock } from "../manual-clock.js";
+import { ClusterChoice } from "../../../../src/client/core/cluster-choice.ts";
+import { verdictOf } from "../../../../src/client/core/cluster-rules.ts";
+import type { CastBallot } from "../../../../src/client/core/cluster-rules.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 /** `A1` is a node of cluster A. With `-` it has no leader, and with `?` its address was told. */
 function ballotOf(node: string): CastBallot {

@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, json, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { all, fail, printed } from "../queues/cluster.js";
-import { clientKinds } from "../cursors/world.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, json, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { all, fail, printed } from "../queues/cluster.ts";
+import { clientKinds } from "../cursors/world.ts";
 
 const patiently = { timeout: 20_000 };
 let dataDir: string;

@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { json, startNode } from "../../../../src/index.js";
-import type { Client, EmbeddedNode } from "../../../../src/index.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { json, startNode } from "../../../../src/index.ts";
+import type { Client, EmbeddedNode } from "../../../../src/index.ts";
 
 let directory: string;
 let node: EmbeddedNode;

@@ -1,10 +1,10 @@
 /** The errors and warnings of both clients say what they are about. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { errorIn } from "../../../../src/client/core/error-context.js";
-import { ProglogError } from "../../../../src/index.js";
-import { simulated, withHttp } from "../pipelines/fixture.js";
-import { all } from "../queues/cluster.js";
+import { errorIn } from "../../../../src/client/core/error-context.ts";
+import { ProglogError } from "../../../../src/index.ts";
+import { simulated, withHttp } from "../pipelines/fixture.ts";
+import { all } from "../queues/cluster.ts";
 
 async function expectContext(call: Promise<unknown>, fields: object): Promise<void> {
   const error = ProglogError.from(await call.catch((thrown: unknown) => thrown));

@@ -6,14 +6,14 @@ import { setTimeout } from "node:timers/promises";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.js";
-import type { ClientLog } from "../../../../src/client/grpc/client-log.js";
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, json, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { clientKinds } from "../cursors/world.js";
-import type { ClientKind } from "../cursors/world.js";
+import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.ts";
+import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, json, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { clientKinds } from "../cursors/world.ts";
+import type { ClientKind } from "../cursors/world.ts";
 
 let directory: string;
 let node: EmbeddedNode;

@@ -1,8 +1,8 @@
 /** How a reader with a silent stream finds a server that has more, and what the answers mean. */
 import { expect, test } from "vitest";
 
-import { RecordFinder, isThereAfter } from "../../../../src/client/core/consumers/find-record.js";
-import { refusal } from "../grpc/fake-cluster.js";
+import { RecordFinder, isThereAfter } from "../../../../src/client/core/consumers/find-record.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
 
 /** Searches for a reader without pings, whose stream is at the server `own`. */
 async function search(others: string[], holds: (server: string) => boolean | undefined) {

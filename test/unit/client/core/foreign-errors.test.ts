@@ -1,9 +1,9 @@
 /** Only a log's own requests can show that it was deleted, which gives it new producers. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/index.js";
-import { simulated } from "../pipelines/fixture.js";
-import { all } from "../queues/cluster.js";
+import { ProglogError } from "../../../../src/index.ts";
+import { simulated } from "../pipelines/fixture.ts";
+import { all } from "../queues/cluster.ts";
 
 const foreign = new ProglogError("unknown-log", "There is no such log.");
 const onInvalid = (): never => {

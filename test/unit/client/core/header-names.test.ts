@@ -6,15 +6,15 @@ import { join } from "node:path";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { LogService } from "../../../../src/gen/log/v1/log.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { decodeProduceRequest } from "../../../../src/wire/log-codec.js";
-import { recordToWire } from "../../../../src/wire/records.js";
-import { runWith } from "../../cli/proglog/run-with.js";
-import { clientKinds } from "../cursors/world.js";
-import type { ClientKind } from "../cursors/world.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { LogService } from "../../../../src/gen/log/v1/log.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { decodeProduceRequest } from "../../../../src/wire/log-codec.ts";
+import { recordToWire } from "../../../../src/wire/records.ts";
+import { runWith } from "../../cli/proglog/run-with.ts";
+import { clientKinds } from "../cursors/world.ts";
+import type { ClientKind } from "../cursors/world.ts";
 
 const headers = { ["__proto__"]: "kept" };
 const asJson = '"__proto__":"kept"';

@@ -1,7 +1,7 @@
 /** What an idle consumer with a filter asks the nodes. */
 import { expect, test, vi } from "vitest";
 
-import { LagCheck } from "../../../../src/client/core/consumers/lag-check.js";
+import { LagCheck } from "../../../../src/client/core/consumers/lag-check.ts";
 
 const { signal } = new AbortController();
 

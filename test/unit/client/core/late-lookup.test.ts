@@ -1,11 +1,11 @@
 /** Lookups of a log that overlap: a late answer doesn't undo what another one has found. */
 import { expect, test } from "vitest";
 
-import type { Calls } from "../../../../src/client/core/calls.js";
-import { LogLookup } from "../../../../src/client/core/log-lookup.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { serversOf } from "../answers.js";
-import { ManualClock } from "../manual-clock.js";
+import type { Calls } from "../../../../src/client/core/calls.ts";
+import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { serversOf } from "../answers.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 /** The parts of a client that has already chosen its cluster. */
 function partsOf(idOf: () => Promise<number>) {

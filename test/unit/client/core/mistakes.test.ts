@@ -1,8 +1,8 @@
 /** An ordinary mistake in a call destroys nothing. Both clients share these checks. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import type { QueueOptions } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import type { QueueOptions } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 const refused = { code: "invalid-request", outcome: "not_applied" };
 let cluster: TestCluster;

@@ -1,11 +1,11 @@
 /** `apply()` with `prune` through pages, failures and races, on a simulated node. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { partsOf } from "../../../../src/client/core/log-base.js";
-import { ProglogError } from "../../../../src/index.js";
-import type { Client, LogSpec } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { intercept } from "./apply-world.js";
+import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { ProglogError } from "../../../../src/index.ts";
+import type { Client, LogSpec } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { intercept } from "./apply-world.ts";
 
 const daily = { everyMs: "1d", value: "a" };
 let cluster: TestCluster;

@@ -1,9 +1,9 @@
 /** `apply()` with `prune`, and its warning without, for both clients on a real node. */
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/index.js";
-import { intercept, useNode } from "./apply-world.js";
-import { clientKinds } from "../cursors/world.js";
+import { ProglogError } from "../../../../src/index.ts";
+import { intercept, useNode } from "./apply-world.ts";
+import { clientKinds } from "../cursors/world.ts";
 
 const connect = useNode();
 const yearly = { cron: "0 7 1 6 *", value: "a" };

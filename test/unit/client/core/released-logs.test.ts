@@ -9,12 +9,12 @@ import { runInNewContext } from "node:vm";
 import { credentials } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { recentLogsMax } from "../../../../src/client/core/logs.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { ConsumeBatchesRequest, LogClient } from "../../../../src/gen/log/v1/log.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { channelOptions } from "../../../../src/wire/managed-channel.js";
+import { recentLogsMax } from "../../../../src/client/core/logs.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { ConsumeBatchesRequest, LogClient } from "../../../../src/gen/log/v1/log.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { channelOptions } from "../../../../src/wire/managed-channel.ts";
 
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc") as () => void;

@@ -5,11 +5,11 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { ConsumeOptions, Transaction } from "../../../../src/index.js";
-import { watch, watchLoop } from "../fetch/manual-http.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { ConsumeOptions, Transaction } from "../../../../src/index.ts";
+import { watch, watchLoop } from "../fetch/manual-http.ts";
 
 const kinds = ["gRPC", "HTTP"] as const;
 const replaced = { code: "offset-out-of-range", message: expect.stringContaining("another log") };

@@ -1,10 +1,10 @@
 /** Which calls are repeated, and what they report if they fail. */
 import { expect, test } from "vitest";
 
-import { readRules, withRetries } from "../../../../src/client/core/retries.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock } from "../manual-clock.js";
+import { readRules, withRetries } from "../../../../src/client/core/retries.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 const rules = {
   read: readRules,

@@ -1,9 +1,9 @@
 /** Searches with both clients, on a simulated cluster. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../../src/client/client.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { failureOf } from "../grpc/fake-cluster.js";
+import { Client } from "../../../../src/client/client.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { failureOf } from "../grpc/fake-cluster.ts";
 
 async function offsets(loop: AsyncIterable<{ readonly offset: number }>): Promise<number[]> {
   const found: number[] = [];

@@ -1,12 +1,12 @@
 /** All logs and producers of a client share one limit, and none of them can keep the others out. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { SharedBuffer } from "../../../../src/client/core/shared-buffer.js";
-import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { manualHttp, watch } from "../fetch/manual-http.js";
-import { backlogOf } from "../grpc/backlogs.js";
-import { turns } from "../manual-clock.js";
+import { SharedBuffer } from "../../../../src/client/core/shared-buffer.ts";
+import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { manualHttp, watch } from "../fetch/manual-http.ts";
+import { backlogOf } from "../grpc/backlogs.ts";
+import { turns } from "../manual-clock.ts";
 
 const bufferedBytesMax = 8000;
 /** As a record, it takes 100 bytes. */

@@ -1,8 +1,8 @@
 /** Callers share a look-up only if its answer can't be stale for any of them. */
 import { expect, test } from "vitest";
 
-import { SharedLookups } from "../../../../src/client/core/shared-lookups.js";
-import { turns } from "../manual-clock.js";
+import { SharedLookups } from "../../../../src/client/core/shared-lookups.ts";
+import { turns } from "../manual-clock.ts";
 
 test("a caller never joins a request that is already sent", async () => {
   const lookups = new SharedLookups();

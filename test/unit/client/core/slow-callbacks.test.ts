@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../../src/testing/index.js";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test.each([1, 2, 3, 4])("a slow function isn't blamed on a follower, seed %i", async (seed) => {
   const cluster = await TestCluster.start({ nodes: 3, seed });

@@ -2,11 +2,11 @@
 import { describe, expect, test, vi } from "vitest";
 import { z } from "zod";
 
-import { json } from "../../../../src/index.js";
-import type { Client, StandardSchema } from "../../../../src/index.js";
-import { refusedWith } from "../../../support/refused.js";
-import { range, withHttp } from "../pipelines/fixture.js";
-import { all, start } from "../queues/cluster.js";
+import { json } from "../../../../src/index.ts";
+import type { Client, StandardSchema } from "../../../../src/index.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { range, withHttp } from "../pipelines/fixture.ts";
+import { all, start } from "../queues/cluster.ts";
 
 const overHttp = withHttp();
 

@@ -1,8 +1,8 @@
 /** When a client asks its token callback for a token. */
 import { expect, test, vi } from "vitest";
 
-import { TokenSource } from "../../../../src/client/core/token.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { TokenSource } from "../../../../src/client/core/token.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 const { signal } = new AbortController();
 

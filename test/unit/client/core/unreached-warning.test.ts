@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 
-import { UnreachedWarning } from "../../../../src/client/core/unreached-warning.js";
-import { ManualClock } from "../manual-clock.js";
+import { UnreachedWarning } from "../../../../src/client/core/unreached-warning.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 test.each([
   ["has never reached a server warns once", false, 1],

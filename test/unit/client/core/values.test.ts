@@ -9,10 +9,10 @@ import * as v from "valibot";
 import { afterAll, beforeAll, describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { z } from "zod";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, json, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode, NodeOptions } from "../../../../src/index.js";
-import { clientKinds } from "../cursors/world.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, json, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode, NodeOptions } from "../../../../src/index.ts";
+import { clientKinds } from "../cursors/world.ts";
 
 const Order = z.object({ value: z.number(), at: z.coerce.date().optional() });
 const patiently = { timeout: 20_000 };

@@ -1,8 +1,8 @@
 /** A consumer that waits too long for its next record ends, whenever the wait begins. */
 import { expect, test } from "vitest";
 
-import { ConsumerTimeout } from "../../../../src/client/core/wait-timeout.js";
-import { manualClock } from "../../storage/simulated.js";
+import { ConsumerTimeout } from "../../../../src/client/core/wait-timeout.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 test("limits each wait, and not the time between them", () => {
   const clock = manualClock();

@@ -1,11 +1,11 @@
 /** A group's consumers get their records from reads that the node filters and shares. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
-import { holeOf } from "../../../../src/common/holes.js";
-import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.js";
-import { ServedBatches } from "../../../../src/testing/simulated/served-batches.js";
-import { groupWorld, range } from "./group-world.js";
+import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.ts";
+import { ServedBatches } from "../../../../src/testing/simulated/served-batches.ts";
+import { groupWorld, range } from "./group-world.ts";
 
 /** Two consumers that have handled 100 records. */
 async function pair(...given: Parameters<typeof groupWorld>) {

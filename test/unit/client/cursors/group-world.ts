@@ -1,10 +1,10 @@
 /** Consumers of the cursor `trips` on a simulated cluster, each with a client of its own. */
 import { onTestFinished } from "vitest";
 
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import type { BatchesOptions, LogSettings, ProglogError } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestClient } from "../../../../src/testing/index.js";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { BatchesOptions, LogSettings, ProglogError } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestClient } from "../../../../src/testing/index.ts";
 
 export interface Member {
   readonly client: TestClient;

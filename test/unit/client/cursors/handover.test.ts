@@ -1,8 +1,8 @@
 /** How keys move between the consumers of a group, and how commits get through an outage. */
 import { expect, test } from "vitest";
 
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
-import { groupWorld, range } from "./group-world.js";
+import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import { groupWorld, range } from "./group-world.ts";
 
 /** A world in which minutes are cheap. */
 async function slowWorld() {

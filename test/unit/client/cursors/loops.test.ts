@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { claimMs, clientKinds, CursorWorld } from "./world.js";
-import type { Trouble } from "./world.js";
+import { claimMs, clientKinds, CursorWorld } from "./world.ts";
+import type { Trouble } from "./world.ts";
 
 /** How often a worker renews its claim. */
 const renewMs = 5000;

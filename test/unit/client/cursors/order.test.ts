@@ -1,14 +1,14 @@
 /** The order in which a consumer's commits, appends and renewals reach the cluster. */
 import { expect, test } from "vitest";
 
-import { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.js";
-import { LogLookup } from "../../../../src/client/core/log-lookup.js";
-import type { ErrorCode } from "../../../../src/common/errors.js";
-import type { CursorMove, CursorRequest } from "../../../../src/common/api/log-description.js";
-import { callsOf } from "../answers.js";
-import { watch } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.ts";
+import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import type { ErrorCode } from "../../../../src/common/errors.ts";
+import type { CursorMove, CursorRequest } from "../../../../src/common/api/log-description.ts";
+import { callsOf } from "../answers.ts";
+import { watch } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 const place = { log: "default", name: "till", id: 3 };
 const cursor = { ...place, offset: 10, lag: 0, holder: null, epoch: 7, movedAt: "" };

@@ -1,11 +1,11 @@
 /** Where cursors can be moved to, and what consumers do when the log's start or the cursor moves. */
 import { expect, test } from "vitest";
 
-import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
-import { present } from "../../../../src/common/assert.js";
-import type { CursorRecord, ProglogError } from "../../../../src/index.js";
-import { groupWorld, range } from "./group-world.js";
-import type { Member } from "./group-world.js";
+import { boundedReadingOf } from "../../../../src/agent/node-metrics.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { CursorRecord, ProglogError } from "../../../../src/index.ts";
+import { groupWorld, range } from "./group-world.ts";
+import type { Member } from "./group-world.ts";
 
 const plain = { shared: false };
 const unclaimed = { ...plain, exclusive: false };

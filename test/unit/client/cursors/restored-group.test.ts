@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { Client, startNode } from "../../../../src/index.js";
+import { Client, startNode } from "../../../../src/index.ts";
 
 const soon = async (check: () => unknown) => vi.waitFor(check, { timeout: 20_000 });
 

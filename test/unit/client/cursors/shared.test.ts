@@ -1,9 +1,9 @@
 /** Consumers that share a cursor, on a simulated cluster. */
 import { expect, test } from "vitest";
 
-import type { ShareRequest } from "../../../../src/common/api/log-description.js";
-import { present } from "../../../../src/common/assert.js";
-import { groupWorld, range } from "./group-world.js";
+import type { ShareRequest } from "../../../../src/common/api/log-description.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { groupWorld, range } from "./group-world.ts";
 
 test("consumers divide the keys, and are one cursor", async () => {
   const { cluster, log, produce, join, offsets } = await groupWorld({}, 3);

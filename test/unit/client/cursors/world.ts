@@ -7,31 +7,31 @@ import { randomUUID } from "node:crypto";
 
 import { onTestFinished } from "vitest";
 
-import { InternalClient } from "../../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { unlessAborted } from "../../../../src/common/abort.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { ProglogError } from "../../../../src/common/errors.js";
+import { InternalClient } from "../../../../src/client/client.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { unlessAborted } from "../../../../src/common/abort.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
 import type {
   CursorDescription,
   CursorRequest,
-} from "../../../../src/common/api/log-description.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { problemAnswer } from "../../../../src/http/response/problem.js";
-import { cursorError } from "../../../../src/replica/refusals.js";
-import { isAtOldest } from "../../../../src/state-machine/cursors/shares.js";
-import { CursorTable } from "../../../../src/state-machine/cursors/table.js";
-import type { CursorChange } from "../../../../src/state-machine/cursors/table.js";
-import type { CursorRow } from "../../../../src/storage/checkpoint/rows.js";
-import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.js";
-import { randomFrom } from "../../storage/simulated.js";
-import { statusOf } from "../grpc/fake-cluster.js";
-import { FakeWeb } from "../fetch/fake-web.js";
-import { nodeOf } from "../answers.js";
-import type { NodeAnswers } from "../answers.js";
-import { ManualClock } from "../manual-clock.js";
+} from "../../../../src/common/api/log-description.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { problemAnswer } from "../../../../src/http/response/problem.ts";
+import { cursorError } from "../../../../src/replica/refusals.ts";
+import { isAtOldest } from "../../../../src/state-machine/cursors/shares.ts";
+import { CursorTable } from "../../../../src/state-machine/cursors/table.ts";
+import type { CursorChange } from "../../../../src/state-machine/cursors/table.ts";
+import type { CursorRow } from "../../../../src/storage/checkpoint/rows.ts";
+import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.ts";
+import { randomFrom } from "../../storage/simulated.ts";
+import { statusOf } from "../grpc/fake-cluster.ts";
+import { FakeWeb } from "../fetch/fake-web.ts";
+import { nodeOf } from "../answers.ts";
+import type { NodeAnswers } from "../answers.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 export const clientKinds = ["gRPC", "HTTP"] as const;
 export type ClientKind = (typeof clientKinds)[number];

@@ -1,8 +1,8 @@
 /** Mistakes that both clients and the REST API refuse, and the text that both clients return. */
 import { describe, expect, test } from "vitest";
 
-import { json } from "../../../../src/index.js";
-import { all, clientKinds, realNode } from "./world.js";
+import { json } from "../../../../src/index.ts";
+import { all, clientKinds, realNode } from "./world.ts";
 
 const node = realNode();
 

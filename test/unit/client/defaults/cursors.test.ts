@@ -5,10 +5,10 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { Client, startNode } from "../../../../src/index.js";
-import type { ConsumeOptions, CursorRecord, ProglogError } from "../../../../src/index.js";
-import { Leases } from "../../../../src/service/cursors/leases.js";
-import { all, simulated } from "./world.js";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { ConsumeOptions, CursorRecord, ProglogError } from "../../../../src/index.ts";
+import { Leases } from "../../../../src/service/cursors/leases.ts";
+import { all, simulated } from "./world.ts";
 
 async function salesWorld(nodes = 1) {
   const world = await simulated(nodes);

@@ -1,8 +1,8 @@
 /** A queue neither repeats finished jobs nor loses dead ones, unless it's told to. */
 import { expect, test } from "vitest";
 
-import type { QueueOptions } from "../../../../src/index.js";
-import { all, simulated } from "./world.js";
+import type { QueueOptions } from "../../../../src/index.ts";
+import { all, simulated } from "./world.ts";
 
 const dayMs = 86_400_000;
 const fail = (): never => {

@@ -4,9 +4,9 @@ import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { z } from "zod";
 
-import { asRead } from "../../../../src/client/core/typed/stored-form.js";
-import { json } from "../../../../src/index.js";
-import { simulated } from "./world.js";
+import { asRead } from "../../../../src/client/core/typed/stored-form.ts";
+import { json } from "../../../../src/index.ts";
+import { simulated } from "./world.ts";
 
 test.for([
   [Promise.resolve(1), "a promise"],

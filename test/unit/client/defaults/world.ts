@@ -5,10 +5,10 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { startNode } from "../../../../src/index.js";
-import type { Client } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/test-cluster.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { Client } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/test-cluster.ts";
 
 export async function simulated(nodes = 1) {
   const cluster = await TestCluster.start({ nodes, seed: 1 });

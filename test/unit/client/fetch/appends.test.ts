@@ -5,19 +5,19 @@ import type { AddressInfo } from "node:net";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { HttpClient, json } from "../../../../src/client/http.js";
-import type { HttpProduceOptions, HttpValue } from "../../../../src/client/http.js";
-import { decodeRecord } from "../../../../src/common/record.js";
-import type { AppendRequest } from "../../../../src/service/api.js";
-import { startGateway } from "../../http/harness.js";
-import { MemoryLog } from "../../http/memory-services.js";
-import { scripted } from "../appends/scripted.js";
-import { failureOf } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../manual-clock.js";
-import { abstaining, FakeWeb } from "./fake-web.js";
-import { fixtureOf, Writing } from "./fixture.js";
-import { linesOf, manualHttp, shown, timestampMs, watch, watchLoop } from "./manual-http.js";
-import type { Asked } from "./manual-http.js";
+import { HttpClient, json } from "../../../../src/client/http.ts";
+import type { HttpProduceOptions, HttpValue } from "../../../../src/client/http.ts";
+import { decodeRecord } from "../../../../src/common/record.ts";
+import type { AppendRequest } from "../../../../src/service/api.ts";
+import { startGateway } from "../../http/harness.ts";
+import { MemoryLog } from "../../http/memory-services.ts";
+import { scripted } from "../appends/scripted.ts";
+import { failureOf } from "../grpc/fake-cluster.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
+import { abstaining, FakeWeb } from "./fake-web.ts";
+import { fixtureOf, Writing } from "./fixture.ts";
+import { linesOf, manualHttp, shown, timestampMs, watch, watchLoop } from "./manual-http.ts";
+import type { Asked } from "./manual-http.ts";
 
 test("an append doesn't wait for a request whose callers have all left or timed out", async () => {
   const { log, clock, client } = scripted.HttpClient(["silence", "applied"]);

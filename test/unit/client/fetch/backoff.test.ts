@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 
-import type { HttpClient } from "../../../../src/client/http.js";
-import { manualHttp } from "./manual-http.js";
+import type { HttpClient } from "../../../../src/client/http.ts";
+import { manualHttp } from "./manual-http.ts";
 
 test.each([
   ["produce", "no-leader", [11, 38]],

@@ -1,10 +1,10 @@
 /** What all calls over HTTP share: tries, deadlines, options and the platform. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { webClock, webRandom } from "../../../../src/client/core/web-system.js";
-import type { HttpCallOptions, HttpClient } from "../../../../src/client/http.js";
-import { turns } from "../manual-clock.js";
-import { linesOf, manualHttp, shown, timestampMs, watch } from "./manual-http.js";
+import { webClock, webRandom } from "../../../../src/client/core/web-system.ts";
+import type { HttpCallOptions, HttpClient } from "../../../../src/client/http.ts";
+import { turns } from "../manual-clock.ts";
+import { linesOf, manualHttp, shown, timestampMs, watch } from "./manual-http.ts";
 
 test("each try of a read gets twice the time of the one before, up to 8 seconds", async () => {
   const { client, clock, next } = manualHttp();

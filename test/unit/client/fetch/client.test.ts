@@ -8,18 +8,18 @@ import { join, posix } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient, json, ProglogError } from "../../../../src/client/http.js";
+import { HttpClient, json, ProglogError } from "../../../../src/client/http.ts";
 import type {
   HttpClientOptions,
   HttpConsumeOptions,
   HttpRecord,
-} from "../../../../src/client/http.js";
-import { webClock } from "../../../../src/client/core/web-system.js";
-import { startNode } from "../../../../src/index.js";
-import type { RunningNode } from "../../../../src/index.js";
-import { importsOf } from "../../../repo/tidy/layers.js";
-import { read } from "../../../repo/tidy/tree.js";
-import { abstaining } from "./fake-web.js";
+} from "../../../../src/client/http.ts";
+import { webClock } from "../../../../src/client/core/web-system.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { RunningNode } from "../../../../src/index.ts";
+import { importsOf } from "../../../repo/tidy/layers.ts";
+import { read } from "../../../repo/tidy/tree.ts";
+import { abstaining } from "./fake-web.ts";
 
 let directory: string;
 let node: RunningNode;
@@ -355,7 +355,7 @@ test("uses no modules or types of Node.js", () => {
     if (/\b(Buffer|NodeJS)\b/.test(text)) foreign.push(`${path}: a type of Node.js`);
     for (const name of importsOf({ path, text })) {
       if (!name.startsWith(".")) foreign.push(`${path}: ${name}`);
-      else visit(posix.join(posix.dirname(path), name).replace(/\.js$/, ".ts"));
+      else visit(posix.join(posix.dirname(path), name));
     }
   };
   visit("src/client/http.ts");

@@ -5,12 +5,12 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient, json } from "../../../../src/client/http.js";
-import type { HttpClientOptions, HttpCursorRecord, HttpLog } from "../../../../src/client/http.js";
-import { startNode } from "../../../../src/index.js";
-import type { RunningNode } from "../../../../src/index.js";
-import { until } from "../../../support/cluster/poll.js";
-import { abstaining } from "./fake-web.js";
+import { HttpClient, json } from "../../../../src/client/http.ts";
+import type { HttpClientOptions, HttpCursorRecord, HttpLog } from "../../../../src/client/http.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { RunningNode } from "../../../../src/index.ts";
+import { until } from "../../../support/cluster/poll.ts";
+import { abstaining } from "./fake-web.ts";
 
 let directory: string;
 let node: RunningNode;

@@ -7,9 +7,9 @@ import { createContext, runInContext } from "node:vm";
 import { build } from "esbuild";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { startNode } from "../../../../src/index.js";
-import type { RunningNode } from "../../../../src/index.js";
-import { root } from "../../../repo/tidy/tree.js";
+import { startNode } from "../../../../src/index.ts";
+import type { RunningNode } from "../../../../src/index.ts";
+import { root } from "../../../repo/tidy/tree.ts";
 
 let directory: string;
 let node: RunningNode;

@@ -1,16 +1,16 @@
 /** A client of fake servers, and consumers and appends that a test watches. */
 import { onTestFinished } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
+import { HttpClient } from "../../../../src/client/http.ts";
 import type {
   HttpClientOptions,
   HttpConsumeOptions,
   HttpProduceOptions,
-} from "../../../../src/client/http.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { ManualClock } from "../manual-clock.js";
-import { FakeWeb } from "./fake-web.js";
-import type { FakeServer } from "./fake-web.js";
+} from "../../../../src/client/http.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { ManualClock } from "../manual-clock.ts";
+import { FakeWeb } from "./fake-web.ts";
+import type { FakeServer } from "./fake-web.ts";
 
 export interface Fixture {
   readonly web: FakeWeb;

@@ -1,7 +1,7 @@
 /** A consumer over HTTP never passes a record that a server has left out, unless it is removed. */
 import { expect, test } from "vitest";
 
-import { linesOf, manualHttp, shown, timestamp, watch, watchLoop } from "./manual-http.js";
+import { linesOf, manualHttp, shown, timestamp, watch, watchLoop } from "./manual-http.ts";
 
 test.each([true, false])("a loop asks another server for a gap (follow: %s)", async (follow) => {
   const { client, next } = manualHttp();

@@ -1,10 +1,10 @@
 /** When an HTTP client gives up on a request that has no answer, and when it keeps waiting. */
 import { expect, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { unlessAborted } from "../../../../src/common/abort.js";
-import { ManualClock } from "../manual-clock.js";
-import { manualHttp, timestamp, watch } from "./manual-http.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { unlessAborted } from "../../../../src/common/abort.ts";
+import { ManualClock } from "../manual-clock.ts";
+import { manualHttp, timestamp, watch } from "./manual-http.ts";
 
 const servers = ["a", "b", "c"].map((name) => `http://${name}.test`);
 

@@ -1,7 +1,7 @@
 /** What `job()` tells an HTTP server about the process that waits. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
+import { HttpClient } from "../../../../src/client/http.ts";
 
 test("a wait names its process", async () => {
   const asked: string[][] = [];

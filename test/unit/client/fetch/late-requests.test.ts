@@ -5,10 +5,10 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { startNode } from "../../../../src/index.js";
-import type { RunningNode } from "../../../../src/index.js";
-import { manualHttp, watch } from "./manual-http.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { RunningNode } from "../../../../src/index.ts";
+import { manualHttp, watch } from "./manual-http.ts";
 
 let directory: string;
 let node: RunningNode;

@@ -8,13 +8,13 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient, json } from "../../../../src/client/http.js";
-import type { HttpClientOptions, HttpLog } from "../../../../src/client/http.js";
-import { startNode } from "../../../../src/index.js";
-import type { RunningNode } from "../../../../src/index.js";
-import { until } from "../../../support/cluster/poll.js";
-import { abstaining } from "./fake-web.js";
-import { manualHttp, shown, watch } from "./manual-http.js";
+import { HttpClient, json } from "../../../../src/client/http.ts";
+import type { HttpClientOptions, HttpLog } from "../../../../src/client/http.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { RunningNode } from "../../../../src/index.ts";
+import { until } from "../../../support/cluster/poll.ts";
+import { abstaining } from "./fake-web.ts";
+import { manualHttp, shown, watch } from "./manual-http.ts";
 
 let directory: string;
 let node: RunningNode;

@@ -4,11 +4,11 @@
  */
 import { onTestFinished } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import type { HttpClientOptions } from "../../../../src/client/http.js";
-import { errorTable } from "../../../../src/common/errors.js";
-import type { ErrorCode } from "../../../../src/common/errors.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import type { HttpClientOptions } from "../../../../src/client/http.ts";
+import { errorTable } from "../../../../src/common/errors.ts";
+import type { ErrorCode } from "../../../../src/common/errors.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 export const timestampMs = 1_700_000_000_000;
 export const timestamp = new Date(timestampMs).toISOString();

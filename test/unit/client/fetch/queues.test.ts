@@ -1,7 +1,7 @@
 /** What a worker needs over HTTP, where no keepalive shows that a server has frozen. */
 import { expect, test } from "vitest";
 
-import { manualHttp } from "./manual-http.js";
+import { manualHttp } from "./manual-http.ts";
 
 test("an idle worker leaves a silent server before a new leader gives up on it", async () => {
   const { client, clock, next } = manualHttp();

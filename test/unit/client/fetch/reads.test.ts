@@ -1,13 +1,13 @@
 /** Reads and consumers over HTTP, with servers that hang, break off or fall behind. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient, json } from "../../../../src/client/http.js";
-import { startGateway } from "../../http/harness.js";
-import { MemoryNode } from "../../http/memory-services.js";
-import { failureOf, until } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../manual-clock.js";
-import { abstaining, FakeWeb } from "./fake-web.js";
-import { fixtureOf, Reading, Writing } from "./fixture.js";
+import { HttpClient, json } from "../../../../src/client/http.ts";
+import { startGateway } from "../../http/harness.ts";
+import { MemoryNode } from "../../http/memory-services.ts";
+import { failureOf, until } from "../grpc/fake-cluster.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
+import { abstaining, FakeWeb } from "./fake-web.ts";
+import { fixtureOf, Reading, Writing } from "./fixture.ts";
 import {
   linesOf,
   manualHttp,
@@ -16,7 +16,7 @@ import {
   timestampMs,
   watch,
   watchLoop,
-} from "./manual-http.js";
+} from "./manual-http.ts";
 
 test("the read of a key takes one request, wherever the log starts", async () => {
   const { client, next, requests } = manualHttp();

@@ -1,7 +1,7 @@
 /** A refused change of a log or a cursor is sent again exactly if the server calls it retryable. */
 import { expect, test } from "vitest";
 
-import { manualHttp, watch } from "./manual-http.js";
+import { manualHttp, watch } from "./manual-http.ts";
 
 test("a change waits until a new leader has heard from all members", async () => {
   const { client, next } = manualHttp();

@@ -1,9 +1,9 @@
 /** The bound on an `HttpClient`'s open requests. */
 import { expect, test } from "vitest";
 
-import { RequestLimit, requestsMax } from "../../../../src/client/core/servers/request-limit.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { RequestLimit, requestsMax } from "../../../../src/client/core/servers/request-limit.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 function start() {
   const clock = new ManualClock();

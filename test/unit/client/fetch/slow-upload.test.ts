@@ -1,7 +1,7 @@
 /** An upload that needs longer than the usual try. */
 import { expect, test } from "vitest";
 
-import { manualHttp } from "./manual-http.js";
+import { manualHttp } from "./manual-http.ts";
 
 test("the repeat of a large append may take the rest of the call's time", async () => {
   const { client, clock, next } = manualHttp();

@@ -1,9 +1,9 @@
 /** The tries of an append over gRPC. ../appends/both-clients.test.ts has the common rules. */
 import { describe, expect, test } from "vitest";
 
-import { turns } from "../manual-clock.js";
-import { refusal } from "./fake-cluster.js";
-import { AppendStream, leaderIs, ManualNodes, watch } from "./manual-nodes.js";
+import { turns } from "../manual-clock.ts";
+import { refusal } from "./fake-cluster.ts";
+import { AppendStream, leaderIs, ManualNodes, watch } from "./manual-nodes.ts";
 
 function summaryOf({ address, isCancelled, texts }: AppendStream) {
   return [address, isCancelled ? "cancelled" : "open", texts];

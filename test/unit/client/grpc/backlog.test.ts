@@ -7,9 +7,9 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test } from "vitest";
 
-import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
-import { turns } from "../manual-clock.js";
-import { backlogOf } from "./backlogs.js";
+import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.ts";
+import { turns } from "../manual-clock.ts";
+import { backlogOf } from "./backlogs.ts";
 
 function call(text = "x"): ProduceCall {
   return new ProduceCall([{ value: Buffer.from(text) }]);

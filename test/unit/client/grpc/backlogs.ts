@@ -1,8 +1,8 @@
 /** Backlogs as the gRPC client makes them. */
-import { Backlog } from "../../../../src/client/core/appends/backlog.js";
-import { SharedBuffer } from "../../../../src/client/core/shared-buffer.js";
-import { EncodedRecords } from "../../../../src/client/grpc/produce/encoded-records.js";
-import type { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
+import { Backlog } from "../../../../src/client/core/appends/backlog.ts";
+import { SharedBuffer } from "../../../../src/client/core/shared-buffer.ts";
+import { EncodedRecords } from "../../../../src/client/grpc/produce/encoded-records.ts";
+import type { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.ts";
 
 export function backlogOf(
   limits: { readonly bufferedBytesMax: number; readonly whenFull: "wait" | "reject" },

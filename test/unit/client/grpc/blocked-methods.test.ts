@@ -2,13 +2,13 @@
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
-import { readKey } from "../../../../src/client/grpc/keys/reads.js";
-import { resolveClientOptions } from "../../../../src/client/grpc/options.js";
-import { AtomicRequests } from "../../../../src/client/grpc/transactions/atomic-requests.js";
-import { GrpcTransport } from "../../../../src/client/grpc/transport.js";
-import { Features } from "../../../../src/common/api/features.js";
-import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.js";
-import { ManualClock } from "../manual-clock.js";
+import { readKey } from "../../../../src/client/grpc/keys/reads.ts";
+import { resolveClientOptions } from "../../../../src/client/grpc/options.ts";
+import { AtomicRequests } from "../../../../src/client/grpc/transactions/atomic-requests.ts";
+import { GrpcTransport } from "../../../../src/client/grpc/transport.ts";
+import { Features } from "../../../../src/common/api/features.ts";
+import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 const limits = { signal: new AbortController().signal, deadlineMs: 60_000, timeoutMs: 1000 };
 

@@ -3,15 +3,15 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { traceSourceOf, tracesOfCalls } from "../../../../src/client/core/active-trace.js";
+import { traceSourceOf, tracesOfCalls } from "../../../../src/client/core/active-trace.ts";
 import {
   resolveClientOptions,
   resolveProducerLimits,
-} from "../../../../src/client/grpc/options.js";
-import { secretsFrom } from "../../../../src/client/grpc/secrets.js";
-import { linkedAbort, onAbort } from "../../../../src/common/abort.js";
-import { tracesMax } from "../../../../src/common/traceparent.js";
-import { ManualClock } from "../manual-clock.js";
+} from "../../../../src/client/grpc/options.ts";
+import { secretsFrom } from "../../../../src/client/grpc/secrets.ts";
+import { linkedAbort, onAbort } from "../../../../src/common/abort.ts";
+import { tracesMax } from "../../../../src/common/traceparent.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 function trace(nth: number, flags: "00" | "01"): string {
   return `00-${String(nth + 1).padStart(32, "0")}-${"1".repeat(16)}-${flags}`;

@@ -7,20 +7,20 @@ import { MessageChannel } from "node:worker_threads";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { Client, InternalClient } from "../../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.js";
-import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import type { ClientOptions } from "../../../../src/client/grpc/options.js";
-import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { requireAddress } from "../../../../src/wire/addresses.js";
-import { failureOf, FakeCluster, refusal, statusOf, until } from "./fake-cluster.js";
-import { nodeOf } from "../answers.js";
-import type { NodeAnswers } from "../answers.js";
-import { ManualClock } from "../manual-clock.js";
+import { Client, InternalClient } from "../../../../src/client/client.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import type { ClientOptions } from "../../../../src/client/grpc/options.ts";
+import type { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { requireAddress } from "../../../../src/wire/addresses.ts";
+import { failureOf, FakeCluster, refusal, statusOf, until } from "./fake-cluster.ts";
+import { nodeOf } from "../answers.ts";
+import type { NodeAnswers } from "../answers.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });

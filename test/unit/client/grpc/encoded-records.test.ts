@@ -5,10 +5,10 @@ import { expect, test } from "vitest";
 import {
   EncodedRecords,
   joinRecords,
-} from "../../../../src/client/grpc/produce/encoded-records.js";
-import type { Encoded } from "../../../../src/client/grpc/produce/encoded-records.js";
-import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
-import { encodeRecords } from "../../../../src/common/record.js";
+} from "../../../../src/client/grpc/produce/encoded-records.ts";
+import type { Encoded } from "../../../../src/client/grpc/produce/encoded-records.ts";
+import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
 
 test("any selection of calls gives exactly their records, in order", async () => {
   const call = fc.record({

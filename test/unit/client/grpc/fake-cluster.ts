@@ -14,19 +14,19 @@ import type {
 } from "@grpc/grpc-js";
 import { onTestFinished } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { ErrorCode, ProglogErrorOptions } from "../../../../src/common/errors.js";
-import { countRecords, decodeBatch } from "../../../../src/common/record.js";
-import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { ClusterStatus } from "../../../../src/common/api/cluster-status.js";
-import type { ServerInfo } from "../../../../src/client/core/cluster-admin.js";
-import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { ErrorCode, ProglogErrorOptions } from "../../../../src/common/errors.ts";
+import { countRecords, decodeBatch } from "../../../../src/common/record.ts";
+import type { LogRecord, RecordBatch } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { ClusterStatus } from "../../../../src/common/api/cluster-status.ts";
+import type { ServerInfo } from "../../../../src/client/core/cluster-admin.ts";
+import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.ts";
 import type {
   GetStatusRequest,
   GetStatusResponse,
-} from "../../../../src/gen/cluster/v1/cluster.js";
-import { LogService } from "../../../../src/gen/log/v1/log.js";
+} from "../../../../src/gen/cluster/v1/cluster.ts";
+import { LogService } from "../../../../src/gen/log/v1/log.ts";
 import type {
   ConsumeBatchesRequest,
   ConsumeBatchesResponse,
@@ -36,13 +36,13 @@ import type {
   GetLogResponse,
   ProduceBatchRequest,
   ProduceBatchResponse,
-} from "../../../../src/gen/log/v1/log.js";
-import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import { spansIn } from "../../../../src/common/api/keys/record-match.js";
-import { finish } from "../../../../src/common/work-budget.js";
-import { matchesIn, progressTo } from "../../../../src/service/keys/match-reader.js";
-import { Producers } from "../../../../src/state-machine/producers.js";
-import { logToWire } from "../../../../src/wire/logs.js";
+} from "../../../../src/gen/log/v1/log.ts";
+import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.ts";
+import { spansIn } from "../../../../src/common/api/keys/record-match.ts";
+import { finish } from "../../../../src/common/work-budget.ts";
+import { matchesIn, progressTo } from "../../../../src/service/keys/match-reader.ts";
+import { Producers } from "../../../../src/state-machine/producers.ts";
+import { logToWire } from "../../../../src/wire/logs.ts";
 
 const timestampMs = 1_700_000_000_000;
 

@@ -1,9 +1,9 @@
 /** What a client does if the cluster may have forgotten one of its producers. */
 import { expect, test } from "vitest";
 
-import { turns } from "../manual-clock.js";
-import { refusal } from "./fake-cluster.js";
-import { ManualNodes, watch } from "./manual-nodes.js";
+import { turns } from "../manual-clock.ts";
+import { refusal } from "./fake-cluster.ts";
+import { ManualNodes, watch } from "./manual-nodes.ts";
 
 function forgottenAt(position: number) {
   return refusal("sequence-too-old", { outcome: "unknown", fields: { position } });

@@ -5,11 +5,11 @@ import { PassThrough } from "node:stream";
 
 import { expect, test, vi } from "vitest";
 
-import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
-import type { CallLimits } from "../../../../src/client/grpc/node-calls.js";
-import { GrpcTransport } from "../../../../src/client/grpc/transport.js";
-import { serversOf } from "../answers.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.ts";
+import type { CallLimits } from "../../../../src/client/grpc/node-calls.ts";
+import { GrpcTransport } from "../../../../src/client/grpc/transport.ts";
+import { serversOf } from "../answers.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 const never = new Promise<never>(() => undefined);
 const limits = { timeoutMs: 60_000 };

@@ -1,11 +1,11 @@
 /** How a client looks up a named log, and what it does once the log is gone. */
 import { expect, test } from "vitest";
 
-import type { ProglogError } from "../../../../src/common/errors.js";
-import type { LogDescription } from "../../../../src/common/api/log-description.js";
-import { turns } from "../manual-clock.js";
-import { refusal } from "./fake-cluster.js";
-import { ManualNodes, watch } from "./manual-nodes.js";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import type { LogDescription } from "../../../../src/common/api/log-description.ts";
+import { turns } from "../manual-clock.ts";
+import { refusal } from "./fake-cluster.ts";
+import { ManualNodes, watch } from "./manual-nodes.ts";
 
 interface Orders {
   /** The number of the log. Undefined while it doesn't exist. */

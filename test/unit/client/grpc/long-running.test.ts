@@ -1,13 +1,13 @@
 /** A client after many calls: its timers, and faults that have passed. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client, InternalClient } from "../../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.js";
-import type { ClientOptions } from "../../../../src/client/grpc/options.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { GatewayWorld } from "../../gateway/gateway-world.js";
-import { ManualClock } from "../manual-clock.js";
-import { FakeCluster, refusal, until } from "./fake-cluster.js";
+import { Client, InternalClient } from "../../../../src/client/client.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import type { ClientOptions } from "../../../../src/client/grpc/options.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { GatewayWorld } from "../../gateway/gateway-world.ts";
+import { ManualClock } from "../manual-clock.ts";
+import { FakeCluster, refusal, until } from "./fake-cluster.ts";
 
 test("a loop survives any number of faults, as long as records arrive between them", async () => {
   const cluster = await FakeCluster.start(1);

@@ -7,26 +7,26 @@ import { EventEmitter } from "node:events";
 import { Metadata, status } from "@grpc/grpc-js";
 import { onTestFinished } from "vitest";
 
-import { InternalClient } from "../../../../src/client/client.js";
-import type { Client } from "../../../../src/client/client.js";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.js";
-import type { ClusterStatus } from "../../../../src/common/api/cluster-status.js";
+import { InternalClient } from "../../../../src/client/client.ts";
+import type { Client } from "../../../../src/client/client.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import type { ClusterStatus } from "../../../../src/common/api/cluster-status.ts";
 import type {
   BatchesRequest,
   ClientChannels,
   NodeCalls,
-} from "../../../../src/client/grpc/node-calls.js";
-import type { ClientOptions } from "../../../../src/client/grpc/options.js";
-import { present } from "../../../../src/common/assert.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import type { BatchRequest, Multiplexed } from "../../../../src/wire/log-codec.js";
-import { separate } from "../../../../src/wire/log-codec.js";
-import { refusal, statusOf } from "./fake-cluster.js";
-import { nodeOf } from "../answers.js";
-import type { NodeAnswers } from "../answers.js";
-import { ManualClock, turns } from "../manual-clock.js";
+} from "../../../../src/client/grpc/node-calls.ts";
+import type { ClientOptions } from "../../../../src/client/grpc/options.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { decodeBatch, encodeRecords } from "../../../../src/common/record.ts";
+import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.ts";
+import type { BatchRequest, Multiplexed } from "../../../../src/wire/log-codec.ts";
+import { separate } from "../../../../src/wire/log-codec.ts";
+import { refusal, statusOf } from "./fake-cluster.ts";
+import { nodeOf } from "../answers.ts";
+import type { NodeAnswers } from "../answers.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 /** How a stream ends: with a node's error, with a lost connection, or without an error. */
 export type StreamEnd = ProglogError | "broken" | "finished";

@@ -1,10 +1,10 @@
 /** The outcome that a client reports for a failed append is true. Uses simulated nodes and time. */
 import { expect, test } from "vitest";
 
-import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestClient } from "../../../../src/testing/index.js";
+import type { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestClient } from "../../../../src/testing/index.ts";
 
 async function recordsOf(client: TestClient): Promise<ConsumedRecord[]> {
   const records: ConsumedRecord[] = [];

@@ -3,14 +3,14 @@ import { getEventListeners } from "node:events";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../../src/client/client.js";
-import type { ClientOptions } from "../../../../src/client/grpc/options.js";
-import { json } from "../../../../src/client/grpc/record.js";
-import type { Clock } from "../../../../src/common/clock.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { turns } from "../manual-clock.js";
-import { failureOf, FakeCluster, refusal, until } from "./fake-cluster.js";
-import { ManualNodes } from "./manual-nodes.js";
+import { Client } from "../../../../src/client/client.ts";
+import type { ClientOptions } from "../../../../src/client/grpc/options.ts";
+import { json } from "../../../../src/client/grpc/record.ts";
+import type { Clock } from "../../../../src/common/clock.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { turns } from "../manual-clock.ts";
+import { failureOf, FakeCluster, refusal, until } from "./fake-cluster.ts";
+import { ManualNodes } from "./manual-nodes.ts";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });

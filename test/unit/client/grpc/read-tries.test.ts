@@ -1,12 +1,12 @@
 /** The tries of reads and consumers: which node is asked when, and which error is reported. */
 import { describe, expect, test } from "vitest";
 
-import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
-import { present } from "../../../../src/common/assert.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { turns } from "../manual-clock.js";
-import { refusal } from "./fake-cluster.js";
-import { ManualNodes, watch } from "./manual-nodes.js";
+import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { turns } from "../manual-clock.ts";
+import { refusal } from "./fake-cluster.ts";
+import { ManualNodes, watch } from "./manual-nodes.ts";
 
 /** Nodes that fail reads with these errors in turn, and then keep failing with the last one. */
 function failingWith(...errors: readonly ProglogError[]) {

@@ -1,8 +1,8 @@
 /** Which error a call gives when most nodes are down. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { present } from "../../../../src/common/assert.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test("a later try at a node that is down doesn't hide that the quorum is lost", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });

@@ -3,13 +3,13 @@ import { EventEmitter } from "node:events";
 
 import { expect, test } from "vitest";
 
-import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.js";
-import { sharedStreams } from "../../../../src/client/grpc/produce/shared-streams.js";
-import type { Clock } from "../../../../src/common/clock.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { BatchRequest, BatchResponse, Multiplexed } from "../../../../src/wire/log-codec.js";
-import { separate } from "../../../../src/wire/log-codec.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.ts";
+import { sharedStreams } from "../../../../src/client/grpc/produce/shared-streams.ts";
+import type { Clock } from "../../../../src/common/clock.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { BatchRequest, BatchResponse, Multiplexed } from "../../../../src/wire/log-codec.ts";
+import { separate } from "../../../../src/wire/log-codec.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 class Call extends EventEmitter {
   readableEnded = true;

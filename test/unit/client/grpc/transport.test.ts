@@ -1,14 +1,14 @@
 /** Unary calls over gRPC: which are tried again, where, and for how long. */
 import { expect, test } from "vitest";
 
-import type { Client } from "../../../../src/client/client.js";
-import type { CallLimits } from "../../../../src/client/grpc/node-calls.js";
-import { present } from "../../../../src/common/assert.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import type { LogDescription } from "../../../../src/common/api/log-description.js";
-import { turns } from "../manual-clock.js";
-import { refusal } from "./fake-cluster.js";
-import { leaderIs, ManualNodes, watch } from "./manual-nodes.js";
+import type { Client } from "../../../../src/client/client.ts";
+import type { CallLimits } from "../../../../src/client/grpc/node-calls.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import type { LogDescription } from "../../../../src/common/api/log-description.ts";
+import { turns } from "../manual-clock.ts";
+import { refusal } from "./fake-cluster.ts";
+import { leaderIs, ManualNodes, watch } from "./manual-nodes.ts";
 
 /** The calls with which a client finds the log that it deletes. */
 const findsLog = {

@@ -1,9 +1,9 @@
 /** A client whose link to one node is cut, while the nodes reach each other. */
 import { expect, onTestFinished, test } from "vitest";
 
-import type { Client } from "../../../../src/client/client.js";
-import { present } from "../../../../src/common/assert.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import type { Client } from "../../../../src/client/client.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 type Call = () => Promise<unknown>;
 

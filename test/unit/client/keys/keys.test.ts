@@ -1,9 +1,9 @@
 /** Reading and appending by key with the client for Node.js. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../../src/client/client.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { FakeCluster, failureOf, refusal, until } from "../grpc/fake-cluster.js";
+import { Client } from "../../../../src/client/client.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { FakeCluster, failureOf, refusal, until } from "../grpc/fake-cluster.ts";
 
 async function start(count = 1): Promise<{ cluster: FakeCluster; client: Client }> {
   const cluster = await FakeCluster.start(count);

@@ -3,11 +3,11 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
-import { LogLookup } from "../../../../src/client/core/log-lookup.js";
-import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
-import { callsOf } from "../answers.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { KeyStream } from "../../../../src/client/core/keys/key-stream.ts";
+import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { KeyLock } from "../../../../src/client/core/keys/key-lock.ts";
+import { callsOf } from "../answers.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 /** Takes turns for the key `a`, and notes who has had one. */
 function start() {

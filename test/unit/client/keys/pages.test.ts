@@ -1,11 +1,11 @@
 /** How a client asks for pages of keys: its checks, short pages, and servers that can't answer. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
-import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { manualHttp, shown, watch } from "../fetch/manual-http.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.ts";
+import { ReplicatedLog } from "../../../../src/service/records/replicated-log.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { manualHttp, shown, watch } from "../fetch/manual-http.ts";
 
 test.each([
   { limit: 0 },

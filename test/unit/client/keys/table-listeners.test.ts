@@ -1,11 +1,11 @@
 /** A table and a consumer with a claim survive errors in a program's callbacks. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { Table } from "../../../../src/client/core/keys/table.js";
-import type { Keyed } from "../../../../src/client/core/keys/table.js";
-import { systemRandom } from "../../../../src/common/system.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { Table } from "../../../../src/client/core/keys/table.ts";
+import type { Keyed } from "../../../../src/client/core/keys/table.ts";
+import { systemRandom } from "../../../../src/common/system.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 const mistake = new Error("the program's mistake");
 const failing = {

@@ -7,11 +7,11 @@ import { runInNewContext } from "node:vm";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { ConsumedRecord, rowOf } from "../../../../src/client/grpc/record.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, json, startNode } from "../../../../src/index.js";
-import type { RunningNode } from "../../../../src/index.js";
-import { turns } from "../manual-clock.js";
+import { ConsumedRecord, rowOf } from "../../../../src/client/grpc/record.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, json, startNode } from "../../../../src/index.ts";
+import type { RunningNode } from "../../../../src/index.ts";
+import { turns } from "../manual-clock.ts";
 
 const quietCount = 2000;
 /** With these between two quiet keys, each quiet key is in another 8 KiB of the log. */

@@ -3,19 +3,19 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { conditionsOf, matchOf } from "../../../../src/client/core/keys/options.js";
-import type { IfUnchanged } from "../../../../src/client/core/keys/options.js";
-import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
-import { LogLookup } from "../../../../src/client/core/log-lookup.js";
-import type { KeyUpdateOptions } from "../../../../src/client/core/keys/key-stream.js";
-import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { keyConditionsMax } from "../../../../src/common/api/keys/keys.js";
-import { randomFrom } from "../../storage/simulated.js";
-import { callsOf } from "../answers.js";
-import { watch } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualClock, turns } from "../manual-clock.js";
+import { conditionsOf, matchOf } from "../../../../src/client/core/keys/options.ts";
+import type { IfUnchanged } from "../../../../src/client/core/keys/options.ts";
+import { KeyStream } from "../../../../src/client/core/keys/key-stream.ts";
+import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import type { KeyUpdateOptions } from "../../../../src/client/core/keys/key-stream.ts";
+import { KeyLock } from "../../../../src/client/core/keys/key-lock.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { keyConditionsMax } from "../../../../src/common/api/keys/keys.ts";
+import { randomFrom } from "../../storage/simulated.ts";
+import { callsOf } from "../answers.ts";
+import { watch } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualClock, turns } from "../manual-clock.ts";
 
 interface Terms extends KeyUpdateOptions {
   readonly ifUnchanged?: IfUnchanged | undefined;

@@ -1,11 +1,11 @@
 /** What a client holds back at a node that says that it's busy. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { BusySignal } from "../../../../src/common/busy-signal.js";
-import type { ProglogError } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
+import { present } from "../../../../src/common/assert.ts";
+import { BusySignal } from "../../../../src/common/busy-signal.ts";
+import type { ProglogError } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
 
 test.each(["update", "transaction"] as const)("slow functions hold no %s back", async (kind) => {
   const marks = vi.spyOn(BusySignal.prototype, "marks").mockReturnValue(true);

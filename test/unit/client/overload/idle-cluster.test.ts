@@ -1,8 +1,8 @@
 /** On an idle cluster, slow calls are never held back (rule R-Q8). */
 import { expect, onTestFinished, test } from "vitest";
 
-import type { ProglogError } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import type { ProglogError } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1, realWaitMs: 0 });

@@ -1,8 +1,8 @@
 /** The bytes that a producer has in flight on a thin link. */
 import { expect, test } from "vitest";
 
-import type { AppendCall, Batch } from "../../../../src/client/core/appends/append-call.js";
-import { PacedSending } from "../../../../src/client/core/appends/paced-sending.js";
+import type { AppendCall, Batch } from "../../../../src/client/core/appends/append-call.ts";
+import { PacedSending } from "../../../../src/client/core/appends/paced-sending.ts";
 
 const limits = { batchBytesMax: 256 * 1024, batchRecordsMax: 4096 };
 const size = 10_000;

@@ -7,17 +7,17 @@ import { promisify } from "node:util";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { startGateway } from "../../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
-import { FetchTransport } from "../../../../src/client/fetch/transport.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { BusyLoop } from "../../../../src/common/busy-loop.js";
-import { BusySignal } from "../../../../src/common/busy-signal.js";
-import { Client, startNode } from "../../../../src/index.js";
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { randomFrom } from "../../storage/simulated.js";
-import { ManualClock } from "../manual-clock.js";
+import { startGateway } from "../../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../../src/agent/options/option-sources.ts";
+import { FetchTransport } from "../../../../src/client/fetch/transport.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { BusyLoop } from "../../../../src/common/busy-loop.ts";
+import { BusySignal } from "../../../../src/common/busy-signal.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { randomFrom } from "../../storage/simulated.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 async function start(peers: string[] = []) {
   const dataDir = await mkdtemp(join(tmpdir(), "proglog-overload-"));

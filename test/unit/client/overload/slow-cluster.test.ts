@@ -1,10 +1,10 @@
 /** A cluster that is slow, or stalls, gets no more work, and the client refuses no more calls. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { BusySignal } from "../../../../src/common/busy-signal.js";
-import type { ProglogError } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { SimulatedChannels } from "../../../../src/testing/simulated/channel.js";
+import { BusySignal } from "../../../../src/common/busy-signal.ts";
+import type { ProglogError } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { SimulatedChannels } from "../../../../src/testing/simulated/channel.ts";
 
 async function start(nodes: number) {
   const cluster = await TestCluster.start({ nodes, seed: 1 });

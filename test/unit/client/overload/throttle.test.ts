@@ -1,11 +1,11 @@
 /** When the throttle holds calls back, with a server that is modelled by its latency. */
 import { expect, test } from "vitest";
 
-import { Throttle } from "../../../../src/client/core/overload/throttle.js";
-import { sleep } from "../../../../src/common/clock.js";
-import type { Clock } from "../../../../src/common/clock.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { Throttle } from "../../../../src/client/core/overload/throttle.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import type { Clock } from "../../../../src/common/clock.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 const timeoutMs = 1000;
 const { signal } = new AbortController();

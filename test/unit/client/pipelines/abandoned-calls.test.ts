@@ -1,13 +1,13 @@
 /** A call that has ended with an unknown outcome is never applied after later plain calls. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import type { Client } from "../../../../src/index.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
-import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.js";
+import { present } from "../../../../src/common/assert.ts";
+import type { Client } from "../../../../src/index.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
+import { all } from "../queues/cluster.ts";
+import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.ts";
 
 const lastSequence = Number.MAX_SAFE_INTEGER;
 

@@ -1,10 +1,10 @@
 /** `batches()` yields the records of `consume()` in batches, and reading ahead skips none. */
 import { describe, expect, test } from "vitest";
 
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
-import { all } from "../queues/cluster.js";
-import { range, simulated, withHttp } from "./fixture.js";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
+import { all } from "../queues/cluster.ts";
+import { range, simulated, withHttp } from "./fixture.ts";
 
 async function overGrpc() {
   const scene = await simulated();

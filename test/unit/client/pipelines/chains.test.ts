@@ -1,17 +1,17 @@
 /** Several appends are in flight, and keep their order. */
 import { expect, test } from "vitest";
 
-import { Producers } from "../../../../src/state-machine/producers.js";
+import { Producers } from "../../../../src/state-machine/producers.ts";
 import {
   decodeBatchRequest,
   decodeBatchResponse,
   encodeBatchRequest,
   encodeBatchResponse,
-} from "../../../../src/wire/log-codec.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
-import { range, simulated, textsOf } from "./fixture.js";
+} from "../../../../src/wire/log-codec.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
+import { range, simulated, textsOf } from "./fixture.ts";
 
 async function chained(count: number, batchRecordsMax = 1) {
   const nodes = new ManualNodes();

@@ -5,15 +5,15 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 
-import type { NodeCoreParts } from "../../../../src/agent/node-core.js";
-import { HttpClient } from "../../../../src/client/http.js";
-import { ProglogError, startNode } from "../../../../src/index.js";
-import type { Client, EmbeddedNode } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestClusterOptions } from "../../../../src/testing/index.js";
-import { insidesOf } from "../../../../src/testing/insides.js";
-import { refusal } from "../fetch/fixture.js";
-import { all } from "../queues/cluster.js";
+import type { NodeCoreParts } from "../../../../src/agent/node-core.ts";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { ProglogError, startNode } from "../../../../src/index.ts";
+import type { Client, EmbeddedNode } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestClusterOptions } from "../../../../src/testing/index.ts";
+import { insidesOf } from "../../../../src/testing/insides.ts";
+import { refusal } from "../fetch/fixture.ts";
+import { all } from "../queues/cluster.ts";
 
 export function range(length: number): string[] {
   return Array.from({ length }, (_, nth) => String(nth));

@@ -1,9 +1,9 @@
 /** Calls with `after` that aren't awaited share appends, and never skip a record. */
 import { expect, test } from "vitest";
 
-import type { Client } from "../../../../src/index.js";
-import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.js";
+import type { Client } from "../../../../src/index.ts";
+import { all } from "../queues/cluster.ts";
+import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.ts";
 
 async function ordersIn(source: Pick<Client, "consume" | "produceBatch">, count: number) {
   await source.produceBatch(range(count));

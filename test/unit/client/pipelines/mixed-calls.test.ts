@@ -1,11 +1,11 @@
 /** Calls of different kinds share a request, and each keeps its own position, receipt and error. */
 import { describe, expect, test } from "vitest";
 
-import type { Client, ProglogError } from "../../../../src/index.js";
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { turns } from "../manual-clock.js";
-import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.js";
+import type { Client, ProglogError } from "../../../../src/index.ts";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { turns } from "../manual-clock.ts";
+import { all } from "../queues/cluster.ts";
+import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.ts";
 
 const http = withHttp();
 const overGrpc = async () => simulated({ options: { maxRecordBytes: 1024 } });

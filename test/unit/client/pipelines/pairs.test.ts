@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 
-import type { Client, ClientLog, CursorRecord } from "../../../../src/index.js";
-import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, withHttp } from "./fixture.js";
+import type { Client, ClientLog, CursorRecord } from "../../../../src/index.ts";
+import { all } from "../queues/cluster.ts";
+import { endsOf, range, simulated, withHttp } from "./fixture.ts";
 
 interface Call {
   readonly client: Client;

@@ -1,7 +1,7 @@
 /** A record that is too large fails alone, and changes nothing for the calls around it. */
 import { expect, test } from "vitest";
 
-import { endsOf, range, simulated, textsOf } from "./fixture.js";
+import { endsOf, range, simulated, textsOf } from "./fixture.ts";
 
 const large = "x".repeat(70_000);
 const tooLarge = "record-too-large not_applied";

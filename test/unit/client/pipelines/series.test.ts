@@ -1,8 +1,8 @@
 /** Appends with names or conditions share commits, and keep their order through retries. */
 import { expect, test } from "vitest";
 
-import type { Client } from "../../../../src/index.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.js";
+import type { Client } from "../../../../src/index.ts";
+import { endsOf, range, simulated, textsOf, withHttp } from "./fixture.ts";
 
 const keyed = async (log: Pick<Client, "produce">, values: readonly string[]) =>
   Promise.all(values.map(async (value) => log.produce(value, { idempotencyKey: value.trim() })));

@@ -1,9 +1,9 @@
 /** Which calls must stay out of a shared append. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { all } from "../queues/cluster.js";
-import { endsOf, range, simulated, textsOf } from "./fixture.js";
+import { present } from "../../../../src/common/assert.ts";
+import { all } from "../queues/cluster.ts";
+import { endsOf, range, simulated, textsOf } from "./fixture.ts";
 
 async function loop(count: number) {
   const scene = await simulated({ options: { maxRecordBytes: 1024 } });

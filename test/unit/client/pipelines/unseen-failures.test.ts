@@ -1,8 +1,8 @@
 /** A commit passes a failed record only if the program could have seen the failure. */
 import { describe, expect, test } from "vitest";
 
-import type { Client, ClientLog, CursorRecord } from "../../../../src/index.js";
-import { range, simulated, withHttp } from "./fixture.js";
+import type { Client, ClientLog, CursorRecord } from "../../../../src/index.ts";
+import { range, simulated, withHttp } from "./fixture.ts";
 
 const overHttp = withHttp();
 async function overGrpc() {

@@ -1,11 +1,11 @@
 /** A call with `after` waits for earlier jobs, so it must never be in their way. */
 import { expect, test, vi } from "vitest";
 
-import { unlessAborted } from "../../../../src/common/abort.js";
-import { present } from "../../../../src/common/assert.js";
-import { turns } from "../manual-clock.js";
-import { endsOf, range, textsOf, withHttp } from "../pipelines/fixture.js";
-import { all, start as simulated } from "./cluster.js";
+import { unlessAborted } from "../../../../src/common/abort.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { turns } from "../manual-clock.ts";
+import { endsOf, range, textsOf, withHttp } from "../pipelines/fixture.ts";
+import { all, start as simulated } from "./cluster.ts";
 
 const start = withHttp();
 

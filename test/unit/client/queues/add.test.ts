@@ -1,8 +1,8 @@
 /** Adding jobs with options and ids. */
 import { expect, test } from "vitest";
 
-import type { QueueOptions } from "../../../../src/index.js";
-import { all, fail, start } from "./cluster.js";
+import type { QueueOptions } from "../../../../src/index.ts";
+import { all, fail, start } from "./cluster.ts";
 
 async function keyed(options: QueueOptions = {}, nodes = 1) {
   const { cluster, client } = await start({}, nodes);

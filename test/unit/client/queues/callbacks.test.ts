@@ -3,8 +3,8 @@ import { once } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { fail, printed, start } from "./cluster.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { fail, printed, start } from "./cluster.ts";
 
 const failing = { throws: () => fail("wrong"), rejects: async () => fail("wrong") };
 const kinds = Object.entries(failing) as [string, () => never][];

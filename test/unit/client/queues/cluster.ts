@@ -1,8 +1,8 @@
 /** A simulated cluster of one node with a log of jobs, for the tests of workers. */
 import { onTestFinished, vi } from "vitest";
 
-import type { QueueOptions } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import type { QueueOptions } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 export async function start(options: QueueOptions = {}, nodes = 1) {
   const cluster = await TestCluster.start({ nodes, seed: 1, realWaitMs: 20 });

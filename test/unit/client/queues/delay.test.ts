@@ -1,9 +1,9 @@
 /** A delay belongs to one append, and doesn't depend on the clock of the client. */
 import { describe, expect, test } from "vitest";
 
-import type { ClientLog, ConsumedRecord } from "../../../../src/index.js";
-import { manualHttp } from "../fetch/manual-http.js";
-import { all, start } from "./cluster.js";
+import type { ClientLog, ConsumedRecord } from "../../../../src/index.ts";
+import { manualHttp } from "../fetch/manual-http.ts";
+import { all, start } from "./cluster.ts";
 
 const hourMs = 3_600_000;
 const delay = "proglog-delay-ms";

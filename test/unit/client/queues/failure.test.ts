@@ -3,14 +3,14 @@ import { PassThrough } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { runProglog } from "../../../../src/cli/proglog/command-line.js";
-import { failureOf } from "../../../../src/client/core/queues/failure.js";
-import { errorSummary, jobErrorOf } from "../../../../src/common/api/queues/job-error.js";
-import type { JobError } from "../../../../src/common/api/queues/job-error.js";
-import { RetryAfter } from "../../../../src/index.js";
-import { drained } from "../../../support/drained.js";
-import { surroundingsOf } from "../../cli/proglog/run-with.js";
-import { all, fail, start } from "./cluster.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
+import { failureOf } from "../../../../src/client/core/queues/failure.ts";
+import { errorSummary, jobErrorOf } from "../../../../src/common/api/queues/job-error.ts";
+import type { JobError } from "../../../../src/common/api/queues/job-error.ts";
+import { RetryAfter } from "../../../../src/index.ts";
+import { drained } from "../../../support/drained.ts";
+import { surroundingsOf } from "../../cli/proglog/run-with.ts";
+import { all, fail, start } from "./cluster.ts";
 
 const refused = (host: string): Error =>
   Object.assign(new Error(`connect to ${host}`), { code: "ECONNREFUSED" });

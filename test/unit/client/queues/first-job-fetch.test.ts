@@ -1,8 +1,8 @@
 /** A worker that starts at a node which clients reach, but which can't reach the leader. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { GrpcTransport } from "../../../../src/client/grpc/transport.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { GrpcTransport } from "../../../../src/client/grpc/transport.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test("a worker's first call doesn't wait long at a node that is cut off", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });

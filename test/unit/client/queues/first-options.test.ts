@@ -1,7 +1,7 @@
 /** A queue that was only looked at takes the first options that it gets. */
 import { expect, test } from "vitest";
 
-import { start } from "./cluster.js";
+import { start } from "./cluster.ts";
 
 test("latest is where the log ended when somebody first looked", async () => {
   const { cluster, log } = await start();

@@ -1,7 +1,7 @@
 /** Ids, priorities, retries and results where they meet other queues and new leaders. */
 import { expect, test } from "vitest";
 
-import { fail, start } from "./cluster.js";
+import { fail, start } from "./cluster.ts";
 
 const quiet = { onError: () => undefined };
 const wait = { waitMs: 60_000 };

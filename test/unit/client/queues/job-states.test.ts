@@ -1,8 +1,8 @@
 /** What a program sees of a job's state, and what a worker does with cancellations and limits. */
 import { expect, test } from "vitest";
 
-import { Prefetch } from "../../../../src/client/core/queues/prefetch.js";
-import { all, fail, start } from "./cluster.js";
+import { Prefetch } from "../../../../src/client/core/queues/prefetch.ts";
+import { all, fail, start } from "./cluster.ts";
 
 test("a job is looked up in each state, and listed", async () => {
   const { cluster, log, queue, until } = await start({ attempts: 1 });

@@ -1,11 +1,11 @@
 /** How a finished job has ended. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { QueueTable } from "../../../../src/state-machine/queues/table.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { start as startWorld } from "../../service/queues/world.js";
-import { fail, start } from "./cluster.js";
+import { present } from "../../../../src/common/assert.ts";
+import { QueueTable } from "../../../../src/state-machine/queues/table.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { start as startWorld } from "../../service/queues/world.ts";
+import { fail, start } from "./cluster.ts";
 
 test("each way to end has its outcome, even after a restart", async () => {
   const { cluster, client } = await start();

@@ -1,7 +1,7 @@
 /** How a worker starts: `ready`, and the first jobs of a queue that starts at the log's end. */
 import { expect, test } from "vitest";
 
-import { start } from "./cluster.js";
+import { start } from "./cluster.ts";
 
 const quiet = { onError: (): void => undefined };
 const nothing = (): void => undefined;

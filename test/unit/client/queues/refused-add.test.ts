@@ -1,7 +1,7 @@
 /** An `add()` that fails for a reason of its own, before a job's append with `after`. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../../src/testing/index.js";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test.each(["refused", "aborted"])("an add that is %s doesn't fail a later result", async (how) => {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });

@@ -3,8 +3,8 @@ import { once } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { GiveUp } from "../../../../src/index.js";
-import { fail, start } from "./cluster.js";
+import { GiveUp } from "../../../../src/index.ts";
+import { fail, start } from "./cluster.ts";
 
 test("a new or rewound queue starts where a consumer with the same from does", async () => {
   const { cluster, client, log, queue } = await start();

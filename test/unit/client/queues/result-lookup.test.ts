@@ -1,9 +1,9 @@
 /** How `result()` finds a result, with and without the job's record and the leader's search. */
 import { expect, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { start } from "./cluster.js";
+import { present } from "../../../../src/common/assert.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { start } from "./cluster.ts";
 
 async function withResults() {
   const { cluster, client } = await start();

@@ -1,7 +1,7 @@
 /** What a worker does if a handler's value can't be stored, or not at once. */
 import { expect, test } from "vitest";
 
-import { start } from "./cluster.js";
+import { start } from "./cluster.ts";
 
 const wait = { waitMs: 60_000 };
 

@@ -1,7 +1,7 @@
 /** What a worker does with a job's options, its progress and its result. */
 import { expect, expectTypeOf, test } from "vitest";
 
-import { all, fail, start } from "./cluster.js";
+import { all, fail, start } from "./cluster.ts";
 
 const quiet = { onError: () => undefined };
 const wait = { waitMs: 60_000 };

@@ -1,8 +1,8 @@
 /** Schedules as a program uses them in a simulated cluster. */
 import { expect, test } from "vitest";
 
-import { json } from "../../../../src/index.js";
-import { all, start } from "./cluster.js";
+import { json } from "../../../../src/index.ts";
+import { all, start } from "./cluster.ts";
 
 const dayMs = 86_400_000;
 const hourly = { everyMs: 3_600_000 };

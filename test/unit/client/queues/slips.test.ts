@@ -1,9 +1,9 @@
 /** Common slips with queues and schedules are refused with a hint, and lose no reason. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { GiveUp, RetryAfter } from "../../../../src/index.js";
-import type { ScheduleRule } from "../../../../src/index.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { GiveUp, RetryAfter } from "../../../../src/index.ts";
+import type { ScheduleRule } from "../../../../src/index.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 async function start() {
   const cluster = await TestCluster.start({ nodes: 1 });

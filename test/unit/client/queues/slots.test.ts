@@ -1,9 +1,9 @@
 /** Which job gets a worker's free slot, and whose time counts against a job. */
 import { expect, test } from "vitest";
 
-import { Prefetch } from "../../../../src/client/core/queues/prefetch.js";
-import { GiveUp } from "../../../../src/index.js";
-import { start } from "./cluster.js";
+import { Prefetch } from "../../../../src/client/core/queues/prefetch.ts";
+import { GiveUp } from "../../../../src/index.ts";
+import { start } from "./cluster.ts";
 
 const jobs = (count: number, data = "x") => Array.from({ length: count }, () => ({ data }));
 

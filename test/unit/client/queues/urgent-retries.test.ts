@@ -1,8 +1,8 @@
 /** The immediate retry of an urgent job starts before waiting jobs of a lower priority. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { RetryAfter } from "../../../../src/client/core/queues/job.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { RetryAfter } from "../../../../src/client/core/queues/job.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test.each([
   { how: "an error", tookMs: 100, error: new Error("a conflict") },

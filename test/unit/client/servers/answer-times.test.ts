@@ -1,11 +1,11 @@
 /** A server that still answers, but slowly, gets longer tries instead of more of them. */
 import { expect, test, vi } from "vitest";
 
-import { readRules, withRetries } from "../../../../src/client/core/retries.js";
-import { Health } from "../../../../src/client/core/servers/health.js";
-import { sleep } from "../../../../src/common/clock.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { ManualClock } from "../manual-clock.js";
+import { readRules, withRetries } from "../../../../src/client/core/retries.ts";
+import { Health } from "../../../../src/client/core/servers/health.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 function start() {
   const clock = new ManualClock();

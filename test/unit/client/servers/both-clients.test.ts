@@ -9,10 +9,10 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { TestContext } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { Client, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
-import { all, clientKinds } from "../defaults/world.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { Client, startNode } from "../../../../src/index.ts";
+import type { EmbeddedNode } from "../../../../src/index.ts";
+import { all, clientKinds } from "../defaults/world.ts";
 
 type Fault = "gone" | "hung";
 

@@ -1,8 +1,8 @@
 /** When a request behind a load balancer is given up. */
 import { expect, test } from "vitest";
 
-import { serversOf } from "../answers.js";
-import { ManualClock } from "../manual-clock.js";
+import { serversOf } from "../answers.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 /** Returns a function that says after how long a request is given up, if at all. */
 function behind(nodes: readonly string[]) {

@@ -1,13 +1,13 @@
 /** Which nodes a client asks, and what it learns from those that fail, refuse or answer late. */
 import { expect, test, vi } from "vitest";
 
-import { Members } from "../../../../src/client/core/servers/members.js";
-import type { MembersParts, ServerList } from "../../../../src/client/core/servers/members.js";
-import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import { manualClock, randomFrom } from "../../storage/simulated.js";
-import { statusOf } from "../grpc/fake-cluster.js";
+import { Members } from "../../../../src/client/core/servers/members.ts";
+import type { MembersParts, ServerList } from "../../../../src/client/core/servers/members.ts";
+import type { NodeCalls } from "../../../../src/client/grpc/node-calls.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import { manualClock, randomFrom } from "../../storage/simulated.ts";
+import { statusOf } from "../grpc/fake-cluster.ts";
 
 const member = { id: "1", name: "n1", rpcAddr: "a:1", httpAddr: "a:2", voter: true };
 const status = statusOf([{ ...member, isLeader: true }]);

@@ -3,12 +3,12 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { Requests } from "../../../../src/client/core/servers/requests.js";
-import { serversOf } from "../answers.js";
-import { manualHttp } from "../fetch/manual-http.js";
-import { refusal } from "../grpc/fake-cluster.js";
-import { ManualNodes, watch } from "../grpc/manual-nodes.js";
-import { ManualClock } from "../manual-clock.js";
+import { Requests } from "../../../../src/client/core/servers/requests.ts";
+import { serversOf } from "../answers.ts";
+import { manualHttp } from "../fetch/manual-http.ts";
+import { refusal } from "../grpc/fake-cluster.ts";
+import { ManualNodes, watch } from "../grpc/manual-nodes.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 test("an append after a quiet minute goes to the leader at once, and asks one node", async () => {
   const nodes = new ManualNodes();

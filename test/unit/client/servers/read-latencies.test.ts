@@ -1,10 +1,10 @@
 /** Reads avoid slow servers, and come back to them. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../../src/testing/index.js";
-import { serversOf } from "../answers.js";
-import { manualHttp, shown, watch, watchLoop } from "../fetch/manual-http.js";
-import { ManualClock } from "../manual-clock.js";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { serversOf } from "../answers.ts";
+import { manualHttp, shown, watch, watchLoop } from "../fetch/manual-http.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 test("update() hardly notices a follower with a slow disk", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 2 });

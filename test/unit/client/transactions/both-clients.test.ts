@@ -2,10 +2,10 @@
 import { describe, expect, test, vi } from "vitest";
 import { z } from "zod";
 
-import type { Transaction } from "../../../../src/index.js";
-import { refusedWith } from "../../../support/refused.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
-import { all, fail } from "../queues/cluster.js";
+import type { Transaction } from "../../../../src/index.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.ts";
+import { all, fail } from "../queues/cluster.ts";
 
 const overHttp = withHttp();
 const key = "k";

@@ -1,12 +1,12 @@
 /** Transactions under contention, faults and limits, in simulated time. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { json } from "../../../../src/index.js";
-import type { Transaction } from "../../../../src/index.js";
-import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
-import { refusedWith } from "../../../support/refused.js";
-import { endsOf, range, simulated, textsOf } from "../pipelines/fixture.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { json } from "../../../../src/index.ts";
+import type { Transaction } from "../../../../src/index.ts";
+import { Dispatcher } from "../../../../src/service/queues/dispatcher.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { endsOf, range, simulated, textsOf } from "../pipelines/fixture.ts";
 
 const key = "k";
 

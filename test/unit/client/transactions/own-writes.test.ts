@@ -4,10 +4,10 @@ import { inspect } from "node:util";
 import { describe, expect, expectTypeOf, test } from "vitest";
 import { z } from "zod";
 
-import { json } from "../../../../src/index.js";
-import { refusedWith } from "../../../support/refused.js";
-import { simulated, textsOf, withHttp } from "../pipelines/fixture.js";
-import { fail } from "../queues/cluster.js";
+import { json } from "../../../../src/index.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { simulated, textsOf, withHttp } from "../pipelines/fixture.ts";
+import { fail } from "../queues/cluster.ts";
 
 const overHttp = withHttp();
 const key = "k";

@@ -1,12 +1,12 @@
 /** A transaction reads some keys again, in case a restore has replaced their records. */
 import { expect, test } from "vitest";
 
-import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
-import { onVersion } from "../../../../src/client/core/keys/key-stream.js";
-import { LogLookup } from "../../../../src/client/core/log-lookup.js";
-import { ReadSet } from "../../../../src/client/core/transactions/read-set.js";
-import { callsOf } from "../answers.js";
-import { ManualClock } from "../manual-clock.js";
+import { KeyLock } from "../../../../src/client/core/keys/key-lock.ts";
+import { onVersion } from "../../../../src/client/core/keys/key-stream.ts";
+import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { ReadSet } from "../../../../src/client/core/transactions/read-set.ts";
+import { callsOf } from "../answers.ts";
+import { ManualClock } from "../manual-clock.ts";
 
 test("of each log's reads in one second, the one with the highest offset is checked", async () => {
   const clock = new ManualClock();

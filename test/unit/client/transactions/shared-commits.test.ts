@@ -3,10 +3,10 @@ import { AsyncLocalStorage } from "node:async_hooks";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { AtomicProducer } from "../../../../src/client/core/transactions/atomic/atomic-producer.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Transaction } from "../../../../src/index.js";
-import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
+import { AtomicProducer } from "../../../../src/client/core/transactions/atomic/atomic-producer.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Transaction } from "../../../../src/index.ts";
+import { endsOf, range, simulated, textsOf, withHttp } from "../pipelines/fixture.ts";
 
 const overHttp = withHttp();
 const key = "hot";

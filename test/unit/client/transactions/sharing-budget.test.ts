@@ -1,7 +1,7 @@
 /** A key's transactions share commits only as long as that saves time. */
 import { expect, test } from "vitest";
 
-import { SharingBudget } from "../../../../src/client/core/transactions/sharing-budget.js";
+import { SharingBudget } from "../../../../src/client/core/transactions/sharing-budget.ts";
 
 interface Shared {
   readonly invitedCount: number;

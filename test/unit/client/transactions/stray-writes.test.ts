@@ -4,9 +4,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import type { Client } from "../../../../src/index.js";
-import { range, simulated, textsOf, withHttp } from "../pipelines/fixture.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import type { Client } from "../../../../src/index.ts";
+import { range, simulated, textsOf, withHttp } from "../pipelines/fixture.ts";
 
 const overHttp = withHttp();
 const key = "k";
@@ -158,7 +158,7 @@ test.each([
   ["throws", () => expect.unreachable()],
 ])("if the module of AsyncLocalStorage %s, transactions run unwatched", async (_, load) => {
   vi.resetModules();
-  const fresh = await import("../../../../src/client/http.js");
+  const fresh = await import("../../../../src/client/http.ts");
   const { client, log, warnings } = (await start("HttpClient", fresh.HttpClient))();
   vi.spyOn(process, "getBuiltinModule").mockImplementation(load);
   await client.transaction(async (tx) => log.produce("1").then(() => tx.produce(log, "2")));

@@ -1,11 +1,11 @@
 /** What the dashboard computes about jobs: plots, kinds of errors, copies, and all schedules. */
 import { expect, test } from "vitest";
 
-import { errorKinds } from "../../../../src/dashboard/queues/error-kinds.js";
-import { copyOf } from "../../../../src/dashboard/queues/job-copy.js";
-import type { ShownRecord } from "../../../../src/dashboard/data/record-text.js";
-import { scanSchedules } from "../../../../src/dashboard/queues/schedule-scan.js";
-import { cachedEventsMax, readEvents, trendsOf } from "../../../../src/dashboard/data/trends.js";
+import { errorKinds } from "../../../../src/dashboard/queues/error-kinds.ts";
+import { copyOf } from "../../../../src/dashboard/queues/job-copy.ts";
+import type { ShownRecord } from "../../../../src/dashboard/data/record-text.ts";
+import { scanSchedules } from "../../../../src/dashboard/queues/schedule-scan.ts";
+import { cachedEventsMax, readEvents, trendsOf } from "../../../../src/dashboard/data/trends.ts";
 
 const period = { spanMs: 3000, stepMs: 1000 };
 const range = { queueId: 1, fromMs: 1000, toMs: 4000 };

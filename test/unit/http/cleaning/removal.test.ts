@@ -5,14 +5,14 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { startGateway } from "../../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
-import { startNode } from "../../../../src/index.js";
-import { until } from "../../../support/cluster/poll.js";
-import { freePort } from "../../../support/cluster/ports.js";
-import { kafkaJs } from "../../../e2e/kafka/kafka-cluster.js";
-import { call, expectProblem, jsonOf } from "../harness.js";
+import { startGateway } from "../../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../../src/agent/options/option-sources.ts";
+import { startNode } from "../../../../src/index.ts";
+import { until } from "../../../support/cluster/poll.ts";
+import { freePort } from "../../../support/cluster/ports.ts";
+import { kafkaJs } from "../../../e2e/kafka/kafka-cluster.ts";
+import { call, expectProblem, jsonOf } from "../harness.ts";
 
 const servers = new Map<string, { readonly httpAddr: string; close(): Promise<void> }>();
 /** Everything that the servers have logged, at any level. */

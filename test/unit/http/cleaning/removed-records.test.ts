@@ -1,8 +1,8 @@
 /** Reads over REST of a log with holes. */
 import { expect, test } from "vitest";
 
-import { HolesInLog } from "../../../support/holes-in-log.js";
-import { call, expectProblem, jsonOf, startGateway } from "../harness.js";
+import { HolesInLog } from "../../../support/holes-in-log.ts";
+import { call, expectProblem, jsonOf, startGateway } from "../harness.ts";
 
 const far = 4_000_000_000;
 const streamTypes = ["application/x-ndjson", "text/event-stream"];

@@ -1,9 +1,9 @@
 /** The routes of cursors: what each request asks for, and which requests are refused. */
 import { expect, test } from "vitest";
 
-import type { CursorRequest } from "../../../../src/service/api.js";
-import { call, expectProblem, jsonOf, startGateway } from "../harness.js";
-import type { Gateway } from "../harness.js";
+import type { CursorRequest } from "../../../../src/service/api.ts";
+import { call, expectProblem, jsonOf, startGateway } from "../harness.ts";
+import type { Gateway } from "../harness.ts";
 
 const till = { log: "orders", name: "till" } as const;
 

@@ -1,7 +1,7 @@
 /** Reading and appending by key over HTTP. */
 import { expect, test } from "vitest";
 
-import { keyConditionsMax } from "../../../../src/common/api/keys/keys.js";
+import { keyConditionsMax } from "../../../../src/common/api/keys/keys.ts";
 import {
   call,
   expectProblem,
@@ -10,8 +10,8 @@ import {
   readerOf,
   readUntil,
   startGateway,
-} from "../harness.js";
-import type { Gateway } from "../harness.js";
+} from "../harness.ts";
+import type { Gateway } from "../harness.ts";
 
 const ndjson = { accept: "application/x-ndjson" };
 const events = { accept: "text/event-stream" };

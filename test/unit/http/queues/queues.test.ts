@@ -5,14 +5,14 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { startGateway } from "../../../../src/agent/gateway.js";
-import { gatewayOptions } from "../../../../src/agent/options/gateway-options.js";
-import { resolveOptions } from "../../../../src/agent/options/option-sources.js";
-import { startNode } from "../../../../src/index.js";
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { until } from "../../../support/cluster/poll.js";
-import { accessContent, tokenOf } from "../../../support/security/tokens.js";
-import { call } from "../harness.js";
+import { startGateway } from "../../../../src/agent/gateway.ts";
+import { gatewayOptions } from "../../../../src/agent/options/gateway-options.ts";
+import { resolveOptions } from "../../../../src/agent/options/option-sources.ts";
+import { startNode } from "../../../../src/index.ts";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { until } from "../../../support/cluster/poll.ts";
+import { accessContent, tokenOf } from "../../../support/security/tokens.ts";
+import { call } from "../harness.ts";
 
 interface Answer {
   readonly status: number;

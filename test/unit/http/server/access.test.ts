@@ -1,12 +1,12 @@
 /** The permission that each route needs if the nodes have an access file. */
 import { expect, test } from "vitest";
 
-import { openApi } from "../../../../src/http/routes/routes.js";
-import { Access, rights } from "../../../../src/security/access.js";
-import type { Right } from "../../../../src/security/access.js";
-import { accessContent, bearer } from "../../../support/security/tokens.js";
-import { call, expectProblem, startGateway } from "../harness.js";
-import type { Gateway } from "../harness.js";
+import { openApi } from "../../../../src/http/routes/routes.ts";
+import { Access, rights } from "../../../../src/security/access.ts";
+import type { Right } from "../../../../src/security/access.ts";
+import { accessContent, bearer } from "../../../support/security/tokens.ts";
+import { call, expectProblem, startGateway } from "../harness.ts";
+import type { Gateway } from "../harness.ts";
 
 const access = new Access(accessContent);
 

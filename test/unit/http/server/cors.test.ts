@@ -1,8 +1,8 @@
 /** What pages of other origins may do (CORS), with and without `--allow-origin`. */
 import { describe, expect, test } from "vitest";
 
-import { openApi } from "../../../../src/http/routes/routes.js";
-import { send, startGateway } from "../harness.js";
+import { openApi } from "../../../../src/http/routes/routes.ts";
+import { send, startGateway } from "../harness.ts";
 
 const app = "https://app.example";
 const stranger = "https://stranger.example";

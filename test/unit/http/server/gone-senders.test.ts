@@ -3,9 +3,9 @@ import { once } from "node:events";
 
 import { expect, test, vi } from "vitest";
 
-import { systemBudget } from "../../../../src/common/system.js";
-import { eventually, RawClient, startGateway } from "../harness.js";
-import { MemoryNode, memoryServices } from "../memory-services.js";
+import { systemBudget } from "../../../../src/common/system.ts";
+import { eventually, RawClient, startGateway } from "../harness.ts";
+import { MemoryNode, memoryServices } from "../memory-services.ts";
 
 function append(text: string, query = ""): string {
   const head = `POST /Data${query} HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain`;

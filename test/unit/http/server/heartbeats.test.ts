@@ -1,8 +1,8 @@
 /** Streams stay open through load balancers, whatever happened to them before. */
 import { expect, test } from "vitest";
 
-import { ManualClock } from "../../client/manual-clock.js";
-import { eventually, RawClient, startGateway } from "../harness.js";
+import { ManualClock } from "../../client/manual-clock.ts";
+import { eventually, RawClient, startGateway } from "../harness.ts";
 
 const heartbeatMs = 15_000;
 

@@ -1,8 +1,8 @@
 /** Many requests that arrive at once start a few in each turn of the event loop. */
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { eventually, RawClient, startGateway } from "../harness.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { eventually, RawClient, startGateway } from "../harness.ts";
 
 const count = 600;
 

@@ -1,7 +1,7 @@
 /** Headers that make the server refuse a request, whatever its route. */
 import { expect, test } from "vitest";
 
-import { call, expectProblem, RawClient, send, startGateway } from "../harness.js";
+import { call, expectProblem, RawClient, send, startGateway } from "../harness.ts";
 
 const allowedHosts = ["log.example.com", "*.pods.example"];
 

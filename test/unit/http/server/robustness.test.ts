@@ -1,14 +1,14 @@
 /** Clients that are slow, broken or disconnect, and a gateway that starts and stops. */
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { systemBudget, systemClock } from "../../../../src/common/system.js";
-import { Exchange } from "../../../../src/http/exchange.js";
-import { resolveHttpOptions } from "../../../../src/http/options.js";
-import { problemAnswer } from "../../../../src/http/response/problem.js";
-import { HttpServer } from "../../../../src/http/server.js";
-import { refusedWith } from "../../../support/refused.js";
-import { ManualClock } from "../../client/manual-clock.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { systemBudget, systemClock } from "../../../../src/common/system.ts";
+import { Exchange } from "../../../../src/http/exchange.ts";
+import { resolveHttpOptions } from "../../../../src/http/options.ts";
+import { problemAnswer } from "../../../../src/http/response/problem.ts";
+import { HttpServer } from "../../../../src/http/server.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
 import {
   call,
   eventually,
@@ -19,8 +19,8 @@ import {
   readerOf,
   readUntil,
   startGateway,
-} from "../harness.js";
-import { MemoryNode, memoryServices } from "../memory-services.js";
+} from "../harness.ts";
+import { MemoryNode, memoryServices } from "../memory-services.ts";
 
 const head = "POST /Data HTTP/1.1\r\nHost: a\r\nContent-Type: text/plain\r\n";
 

@@ -6,14 +6,14 @@ import { connect } from "node:tls";
 
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { Access } from "../../../../src/security/access.js";
-import { TlsFiles } from "../../../../src/wire/tls/tls-files.js";
-import { TestAuthority } from "../../../support/security/certificates.js";
-import type { TlsParts } from "../../../support/security/certificates.js";
-import { call, eventually, expectProblem, RawClient, startGateway } from "../harness.js";
-import type { Gateway } from "../harness.js";
-import { MemoryNode } from "../memory-services.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { Access } from "../../../../src/security/access.ts";
+import { TlsFiles } from "../../../../src/wire/tls/tls-files.ts";
+import { TestAuthority } from "../../../support/security/certificates.ts";
+import type { TlsParts } from "../../../support/security/certificates.ts";
+import { call, eventually, expectProblem, RawClient, startGateway } from "../harness.ts";
+import type { Gateway } from "../harness.ts";
+import { MemoryNode } from "../memory-services.ts";
 
 let authority: TestAuthority;
 let node: TlsParts;

@@ -5,14 +5,14 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import type { TestContext } from "vitest";
 
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { codecs, decompress } from "../../../../src/kafka/records/codecs/decompress.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { unsigned } from "../../../support/kafka-batches.js";
-import { skipWithout } from "../../../support/needs.js";
-import { damaged, forSeeds, fuzzing, outcomeOf, randomBytes } from "./seeds.js";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { codecs, decompress } from "../../../../src/kafka/records/codecs/decompress.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { unsigned } from "../../../support/kafka-batches.ts";
+import { skipWithout } from "../../../support/needs.ts";
+import { damaged, forSeeds, fuzzing, outcomeOf, randomBytes } from "./seeds.ts";
 
 const lane = new WorkBudget(systemClock).lane("reads");
 const limit = 2 ** 20;

@@ -3,17 +3,17 @@ import { randomBytes } from "node:crypto";
 
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import type { Api } from "../../../../src/kafka/api.js";
-import type { Brokers } from "../../../../src/kafka/brokers.js";
-import { recordApis } from "../../../../src/kafka/records/apis.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { batchOf, recordsIn, recordWith } from "../../../support/kafka-batches.js";
-import { startCold } from "../../service/bucket/cold-world.js";
-import { anyCall } from "./record-node.js";
+import { present } from "../../../../src/common/assert.ts";
+import type { Api } from "../../../../src/kafka/api.ts";
+import type { Brokers } from "../../../../src/kafka/brokers.ts";
+import { recordApis } from "../../../../src/kafka/records/apis.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import type { BucketClusterOptions } from "../../../support/bucket-cluster.ts";
+import { batchOf, recordsIn, recordWith } from "../../../support/kafka-batches.ts";
+import { startCold } from "../../service/bucket/cold-world.ts";
+import { anyCall } from "./record-node.ts";
 
 const mebibyte = 2 ** 20;
 const highest = -3;

@@ -1,12 +1,12 @@
 /** What Kafka's clients get from a partition whose records were compacted or erased. */
 import { beforeEach, expect, test } from "vitest";
 
-import type { In, Name, Out } from "../../../../src/common/api/operations.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { BatchEncoder } from "../../../../src/kafka/records/batch-encoder.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import { recordsIn, recordWith } from "../../../support/kafka-batches.js";
-import { RecordNode } from "./record-node.js";
+import type { In, Name, Out } from "../../../../src/common/api/operations.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { BatchEncoder } from "../../../../src/kafka/records/batch-encoder.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import { recordsIn, recordWith } from "../../../support/kafka-batches.ts";
+import { RecordNode } from "./record-node.ts";
 
 const highest = -3;
 let node: RecordNode;

@@ -1,9 +1,9 @@
 /** What the oldest and the newest versions of the APIs that read a partition answer. */
 import { expect, test } from "vitest";
 
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { recordsIn, recordWith } from "../../../support/kafka-batches.js";
-import { RecordNode } from "./record-node.js";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { recordsIn, recordWith } from "../../../support/kafka-batches.ts";
+import { RecordNode } from "./record-node.ts";
 
 const about = (partition: object, topic: object = { name: "t" }) => ({
   topics: [{ ...topic, partitions: [{ index: 0, ...partition }] }],

@@ -3,15 +3,15 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { finish } from "../../../../src/common/work-budget.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { batchFailure } from "../../../../src/kafka/records/produce-codes.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { leaderEpochOf } from "../../../../src/service/leader.js";
-import { digestOf } from "../../../../src/service/records/records-digest.js";
-import { recordWith } from "../../../support/kafka-batches.js";
-import { RecordNode } from "./record-node.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { finish } from "../../../../src/common/work-budget.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { batchFailure } from "../../../../src/kafka/records/produce-codes.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { leaderEpochOf } from "../../../../src/service/leader.ts";
+import { digestOf } from "../../../../src/service/records/records-digest.ts";
+import { recordWith } from "../../../support/kafka-batches.ts";
+import { RecordNode } from "./record-node.ts";
 
 const gap = "outOfOrderSequenceNumber";
 const later = "notEnoughReplicas";

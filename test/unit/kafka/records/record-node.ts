@@ -1,29 +1,29 @@
 /** A simulated node with the topic `t`, and requests to its APIs for records and topics. */
 import { Readable } from "node:stream";
 
-import type { NodeCore, NodeLimits } from "../../../../src/agent/node-core.js";
-import { restore } from "../../../../src/restore/restore.js";
-import { nodeOptions } from "../../../../src/agent/options/options.js";
-import { present } from "../../../../src/common/assert.js";
-import { adminApis } from "../../../../src/kafka/admin/apis.js";
-import type { Api, KafkaCall } from "../../../../src/kafka/api.js";
-import { Brokers } from "../../../../src/kafka/brokers.js";
-import { recordApis } from "../../../../src/kafka/records/apis.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { leaderEpochOf } from "../../../../src/service/leader.js";
-import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
-import { BackupReader } from "../../../../src/storage/backup-file.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { SimulatedNetwork } from "../../../../src/testing/simulated/network.js";
-import { SimulatedNode } from "../../../../src/testing/simulated/node.js";
-import type { NodeLife } from "../../../../src/testing/simulated/node.js";
-import { Simulation } from "../../../../src/testing/simulation.js";
-import { batchOf, recordWith } from "../../../support/kafka-batches.js";
-import type { KafkaRecord } from "../../../support/kafka-batches.js";
-import { manualClock, quickDisk } from "../../storage/simulated.js";
+import type { NodeCore, NodeLimits } from "../../../../src/agent/node-core.ts";
+import { restore } from "../../../../src/restore/restore.ts";
+import { nodeOptions } from "../../../../src/agent/options/options.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { adminApis } from "../../../../src/kafka/admin/apis.ts";
+import type { Api, KafkaCall } from "../../../../src/kafka/api.ts";
+import { Brokers } from "../../../../src/kafka/brokers.ts";
+import { recordApis } from "../../../../src/kafka/records/apis.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { leaderEpochOf } from "../../../../src/service/leader.ts";
+import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.ts";
+import { BackupReader } from "../../../../src/storage/backup-file.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { SimulatedNetwork } from "../../../../src/testing/simulated/network.ts";
+import { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
+import type { NodeLife } from "../../../../src/testing/simulated/node.ts";
+import { Simulation } from "../../../../src/testing/simulation.ts";
+import { batchOf, recordWith } from "../../../support/kafka-batches.ts";
+import type { KafkaRecord } from "../../../support/kafka-batches.ts";
+import { manualClock, quickDisk } from "../../storage/simulated.ts";
 
 const mebibyte = 2 ** 20;
 

@@ -6,8 +6,8 @@ import { setImmediate } from "node:timers/promises";
 
 import { expect } from "vitest";
 
-import { KafkaError } from "../../../../src/kafka/wire/codes.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { KafkaError } from "../../../../src/kafka/wire/codes.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 const fuzzMs = 1000 * Number(process.env["PROGLOG_FUZZ_SECONDS"] ?? 0);
 const firstSeed = Number(process.env["PROGLOG_FUZZ_SEED"] ?? (fuzzMs > 0 ? Date.now() : 1));

@@ -1,12 +1,12 @@
 /** What a search by time reads from the disk, and that it answers as a look at each record does. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { codes } from "../../../../src/kafka/wire/codes.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { recordWith } from "../../../support/kafka-batches.js";
-import { quickDisk } from "../../storage/simulated.js";
-import { RecordNode } from "./record-node.js";
+import { present } from "../../../../src/common/assert.ts";
+import { codes } from "../../../../src/kafka/wire/codes.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { recordWith } from "../../../support/kafka-batches.ts";
+import { quickDisk } from "../../storage/simulated.ts";
+import { RecordNode } from "./record-node.ts";
 
 const segmentBytes = 2 ** 20;
 /** Three batches fill a segment. */

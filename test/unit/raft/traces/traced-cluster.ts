@@ -4,10 +4,10 @@
  * A command prints everything that it caused, in order, or `ok` if nothing happened. Disk writes
  * and messages wait until a command completes or delivers them.
  */
-import type { Random } from "../../../../src/common/random.js";
-import type { ConfigurationChange } from "../../../../src/raft/index.js";
-import { configurationOf, describeMessage, member, Network } from "../network.js";
-import type { Command } from "./datadriven.js";
+import type { Random } from "../../../../src/common/random.ts";
+import type { ConfigurationChange } from "../../../../src/raft/index.ts";
+import { configurationOf, describeMessage, member, Network } from "../network.ts";
+import type { Command } from "./datadriven.ts";
 
 /** Repeats the same numbers, so that a trace can decide which node times out first. */
 function fixedRandom(numbers: readonly number[]): Random {

@@ -9,8 +9,8 @@ import { join } from "node:path";
 
 import { describe, expect, test } from "vitest";
 
-import { parseCommand, runScript } from "./datadriven.js";
-import { TracedCluster } from "./traced-cluster.js";
+import { parseCommand, runScript } from "./datadriven.ts";
+import { TracedCluster } from "./traced-cluster.ts";
 
 const directory = import.meta.dirname;
 const traces = readdirSync(directory).filter((name) => name.endsWith(".txt"));

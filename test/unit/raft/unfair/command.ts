@@ -5,10 +5,10 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import { present } from "../../../../src/common/assert.js";
-import { editsOf } from "../../../simulation/mutants/mutant.js";
-import { mutants } from "../../../simulation/mutants/mutants.js";
-import { Bundle } from "../../../simulation/processes/bundle.js";
+import { present } from "../../../../src/common/assert.ts";
+import { editsOf } from "../../../simulation/mutants/mutant.ts";
+import { mutants } from "../../../simulation/mutants/mutants.ts";
+import { Bundle } from "../../../simulation/processes/bundle.ts";
 
 const help = `Usage: npm run sim:core -- [options]
 

@@ -3,8 +3,8 @@
  *
  * A log is an array by index, which includes its compacted part. Entries are compared by identity.
  */
-import { present } from "../../../../src/common/assert.js";
-import type { ConfigurationAt, Entry, Member } from "../../../../src/raft/index.js";
+import { present } from "../../../../src/common/assert.ts";
+import type { ConfigurationAt, Entry, Member } from "../../../../src/raft/index.ts";
 
 export interface LoggedEntry extends Entry {
   /** The entry before this one, in the first log that stored it. */

@@ -3,8 +3,8 @@
  *
  * Each answer of the host can be late, or can wait until the node has another role.
  */
-import { present } from "../../../../src/common/assert.js";
-import { Raft } from "../../../../src/raft/index.js";
+import { present } from "../../../../src/common/assert.ts";
+import { Raft } from "../../../../src/raft/index.ts";
 import type {
   Effect,
   Event,
@@ -13,10 +13,10 @@ import type {
   Message,
   Persist,
   RaftOptions,
-} from "../../../../src/raft/index.js";
-import { check, configurationsIn, entryAt } from "./history.js";
-import type { History, Log } from "./history.js";
-import type { Scheduler } from "./scheduler.js";
+} from "../../../../src/raft/index.ts";
+import { check, configurationsIn, entryAt } from "./history.ts";
+import type { History, Log } from "./history.ts";
+import type { Scheduler } from "./scheduler.ts";
 
 export const roles = ["follower", "preCandidate", "candidate", "leader"] as const;
 export const lanes = ["in", "out", "clock", "disk", "apply", "load", "fetch"] as const;

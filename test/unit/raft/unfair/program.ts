@@ -2,10 +2,10 @@
  * The process of `npm run sim:core`, which command.ts bundles and starts with its options.
  * It searches or repeats one plan, and exits with 1 if a run fails.
  */
-import { requiredPairs } from "../../../simulation/event-pairs.js";
-import type { Options } from "./command.js";
-import { formatPlan, parsePlan, UnfairRun } from "./run.js";
-import { UnfairSearch } from "./search.js";
+import { requiredPairs } from "../../../simulation/event-pairs.ts";
+import type { Options } from "./command.ts";
+import { formatPlan, parsePlan, UnfairRun } from "./run.ts";
+import { UnfairSearch } from "./search.ts";
 
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 const printedFailuresMax = 3;

@@ -4,20 +4,20 @@
  * A plan is a list of turns. At each turn, the run continues with another seed, and often freezes
  * one node. So a plan repeats a shorter one up to its last turn, and then tries something new.
  */
-import { present } from "../../../../src/common/assert.js";
-import { raftDefaults } from "../../../../src/raft/index.js";
+import { present } from "../../../../src/common/assert.ts";
+import { raftDefaults } from "../../../../src/raft/index.ts";
 import type {
   ConfigurationChange,
   Event,
   Member,
   Message,
   RaftOptions,
-} from "../../../../src/raft/index.js";
-import { check, History } from "./history.js";
-import { Host, lanes } from "./host.js";
-import type { Surroundings } from "./host.js";
-import { Scheduler } from "./scheduler.js";
-import { situationOf } from "./situations.js";
+} from "../../../../src/raft/index.ts";
+import { check, History } from "./history.ts";
+import { Host, lanes } from "./host.ts";
+import type { Surroundings } from "./host.ts";
+import { Scheduler } from "./scheduler.ts";
+import { situationOf } from "./situations.ts";
 
 /** A time step, and the position of a node. */
 export interface Moment {

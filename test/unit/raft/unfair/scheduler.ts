@@ -4,7 +4,7 @@
  * Everything that happens to a core is a task in a lane, such as a link, a disk or a fetch. A lane
  * can be frozen for many terms while the others work at full speed.
  */
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 /** The values that each rate can have. Most are the probability of something in one time step. */
 const rateChoices = {

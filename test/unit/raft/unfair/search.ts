@@ -4,11 +4,11 @@
  * If a node has reached a rare situation, the search repeats that run up to there, and continues
  * with another seed. So the costs of several unlikely steps add up instead of multiplying.
  */
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { pairName } from "../../../simulation/event-pairs.js";
-import type { Surroundings } from "./host.js";
-import { UnfairRun } from "./run.js";
-import type { Moment, Plan } from "./run.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { pairName } from "../../../simulation/event-pairs.ts";
+import type { Surroundings } from "./host.ts";
+import { UnfairRun } from "./run.ts";
+import type { Moment, Plan } from "./run.ts";
 
 /** A situation, and a plan that reaches it. */
 interface Known extends Moment {

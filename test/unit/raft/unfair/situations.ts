@@ -2,10 +2,10 @@
  * Names the situation of a node: its role, what it waits for, and how the cluster has moved on
  * without it. The search continues from the situations that it has seen least often.
  */
-import type { Member } from "../../../../src/raft/index.js";
-import { entryAt } from "./history.js";
-import type { Log } from "./history.js";
-import type { Host, Surroundings } from "./host.js";
+import type { Member } from "../../../../src/raft/index.ts";
+import { entryAt } from "./history.ts";
+import type { Log } from "./history.ts";
+import type { Host, Surroundings } from "./host.ts";
 
 type Cluster = Pick<Surroundings, "hosts" | "history">;
 

@@ -9,10 +9,10 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { mutants } from "../../../simulation/mutants/mutants.js";
-import { stride } from "../../../support/sample.js";
-import { parsePlan, UnfairRun } from "./run.js";
-import { UnfairSearch } from "./search.js";
+import { mutants } from "../../../simulation/mutants/mutants.ts";
+import { stride } from "../../../support/sample.ts";
+import { parsePlan, UnfairRun } from "./run.ts";
+import { UnfairSearch } from "./search.ts";
 
 test("an unfair search breaks no rule", { timeout: 600_000 }, () => {
   const search = new UnfairSearch(1, /fetching/);
@@ -25,7 +25,7 @@ test.each(mutants.filter(({ unfairPlan }) => unfairPlan))(
   ({ name, unfairPlan = "" }) => {
     new UnfairRun(parsePlan(unfairPlan), () => undefined).run();
     const command = join(import.meta.dirname, "command.ts");
-    const args = ["--import", "tsx", command, "--plant", name, "--plan", unfairPlan];
+    const args = [command, "--plant", name, "--plan", unfairPlan];
     const { stdout, status } = spawnSync(process.execPath, args, { encoding: "utf8" });
     expect([stdout, status]).toEqual(["Broken: I1 a term has one leader\n", 1]);
   },

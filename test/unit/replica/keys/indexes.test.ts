@@ -1,15 +1,15 @@
 /** When the indexes by key are built, closed, opened again and deleted. */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { Background } from "../../../../src/replica/background.js";
-import { KeyIndexes, keysDirectory } from "../../../../src/replica/keys/indexes.js";
-import type { KeyIndexesParts } from "../../../../src/replica/keys/indexes.js";
-import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.js";
-import { countingOpenFiles, manualClock, quickDisk, settled } from "../../storage/simulated.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { Background } from "../../../../src/replica/background.ts";
+import { KeyIndexes, keysDirectory } from "../../../../src/replica/keys/indexes.ts";
+import type { KeyIndexesParts } from "../../../../src/replica/keys/indexes.ts";
+import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.ts";
+import { countingOpenFiles, manualClock, quickDisk, settled } from "../../storage/simulated.ts";
 
 const records = encodeRecords([{ key: "a", value: Buffer.from("x") }]);
 

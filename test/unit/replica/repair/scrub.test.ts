@@ -4,18 +4,18 @@
  */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { Background } from "../../../../src/replica/background.js";
-import { Scrub } from "../../../../src/replica/repair/scrub.js";
-import type { ScrubParts } from "../../../../src/replica/repair/scrub.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import type { SegmentRequest } from "../../../../src/replica/repair/segment-exchange.js";
-import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-fixture.js";
-import { settledSegments } from "../../storage/settled-segments.js";
-import { manualClock, quickDisk, settled } from "../../storage/simulated.js";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { Background } from "../../../../src/replica/background.ts";
+import { Scrub } from "../../../../src/replica/repair/scrub.ts";
+import type { ScrubParts } from "../../../../src/replica/repair/scrub.ts";
+import { replaceFile } from "../../../../src/storage/disk/disk.ts";
+import type { SegmentRequest } from "../../../../src/replica/repair/segment-exchange.ts";
+import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.ts";
+import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-fixture.ts";
+import { settledSegments } from "../../storage/settled-segments.ts";
+import { manualClock, quickDisk, settled } from "../../storage/simulated.ts";
 
 /** A member's segment: the same as this node's, a different one, or none. */
 type Answer = "same" | "different" | "none";

@@ -6,10 +6,10 @@ import {
   isSameSegment,
   majorityAgainst,
   segmentReadBytesMax,
-} from "../../../../src/replica/repair/segment-exchange.js";
-import { storeName } from "../../../../src/storage/commit-log/segment.js";
-import { add, openCommitLog } from "../../storage/commit-log/commit-log-fixture.js";
-import { quickDisk } from "../../storage/simulated.js";
+} from "../../../../src/replica/repair/segment-exchange.ts";
+import { storeName } from "../../../../src/storage/commit-log/segment.ts";
+import { add, openCommitLog } from "../../storage/commit-log/commit-log-fixture.ts";
+import { quickDisk } from "../../storage/simulated.ts";
 
 const own = { log: 0, baseOffset: 0, endOffset: 9, bytes: 900, checksum: 1 };
 

@@ -3,31 +3,31 @@
  */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Member } from "../../../../src/raft/index.js";
-import { Background } from "../../../../src/replica/background.js";
-import { explainDifferences } from "../../../../src/service/explain/difference-findings.js";
-import { Scrub } from "../../../../src/replica/repair/scrub.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Member } from "../../../../src/raft/index.ts";
+import { Background } from "../../../../src/replica/background.ts";
+import { explainDifferences } from "../../../../src/service/explain/difference-findings.ts";
+import { Scrub } from "../../../../src/replica/repair/scrub.ts";
 import {
   answerSegment,
   segmentReadBytesMax,
-} from "../../../../src/replica/repair/segment-exchange.js";
-import type { SegmentSource } from "../../../../src/replica/repair/segment-exchange.js";
-import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.js";
-import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { segmentPath, storeName } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+} from "../../../../src/replica/repair/segment-exchange.ts";
+import type { SegmentSource } from "../../../../src/replica/repair/segment-exchange.ts";
+import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.ts";
+import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { segmentPath, storeName } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.ts";
+import { writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
 import {
   add,
   openCommitLog,
   readAll,
   uncached,
-} from "../../storage/commit-log/commit-log-fixture.js";
-import { settledSegments } from "../../storage/settled-segments.js";
-import { manualClock, outcomeOf, quickDisk, settled } from "../../storage/simulated.js";
+} from "../../storage/commit-log/commit-log-fixture.ts";
+import { settledSegments } from "../../storage/settled-segments.ts";
+import { manualClock, outcomeOf, quickDisk, settled } from "../../storage/simulated.ts";
 
 interface Event {
   readonly level: string;

@@ -1,7 +1,7 @@
 /** Retention doesn't wait for a moment in which no log is being changed. */
 import { expect, test } from "vitest";
 
-import { start } from "../../service/queues/world.js";
+import { start } from "../../service/queues/world.ts";
 
 test("records expire while other logs are changed without a pause", async () => {
   const { cluster, core, run } = await start();

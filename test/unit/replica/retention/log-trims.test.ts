@@ -1,15 +1,15 @@
 /** When records of named logs are trimmed: by bytes and by age, each log by its own settings. */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
 import { crc32 } from "node:zlib";
-import { LogTrims } from "../../../../src/replica/retention/log-trims.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { LogRow } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { manualClock, quickDisk } from "../../storage/simulated.js";
+import { LogTrims } from "../../../../src/replica/retention/log-trims.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { LogRow } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { manualClock, quickDisk } from "../../storage/simulated.ts";
 
 const segmentBytes = 1000;
 

@@ -1,18 +1,18 @@
 /** Retention: which of the oldest segments the leader trims, and which it keeps. */
 import { expect, test } from "vitest";
 
-import { silentLogger } from "../../../../src/observability/logger.js";
-import { Background } from "../../../../src/replica/background.js";
-import { LogTrims } from "../../../../src/replica/retention/log-trims.js";
-import { Retention } from "../../../../src/replica/retention/retention.js";
-import type { LogTrim } from "../../../../src/state-machine/log-table.js";
-import type { DefaultRetention } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { add, openCommitLog, segmentBytes } from "../../storage/commit-log/commit-log-fixture.js";
-import { settledSegments } from "../../storage/settled-segments.js";
-import { manualClock, quickDisk, settled } from "../../storage/simulated.js";
-import type { ManualClock } from "../../storage/simulated.js";
+import { silentLogger } from "../../../../src/observability/logger.ts";
+import { Background } from "../../../../src/replica/background.ts";
+import { LogTrims } from "../../../../src/replica/retention/log-trims.ts";
+import { Retention } from "../../../../src/replica/retention/retention.ts";
+import type { LogTrim } from "../../../../src/state-machine/log-table.ts";
+import type { DefaultRetention } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { add, openCommitLog, segmentBytes } from "../../storage/commit-log/commit-log-fixture.ts";
+import { settledSegments } from "../../storage/settled-segments.ts";
+import { manualClock, quickDisk, settled } from "../../storage/simulated.ts";
+import type { ManualClock } from "../../storage/simulated.ts";
 
 const lookMs = 100;
 

@@ -6,11 +6,11 @@ import { expect, test } from "vitest";
 import {
   IncomingSegments,
   incomingDirectory,
-} from "../../../../src/replica/snapshot/incoming-segments.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { incomingName } from "../../../../src/storage/commit-log/segment.js";
-import { quickDisk } from "../../storage/simulated.js";
+} from "../../../../src/replica/snapshot/incoming-segments.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { incomingName } from "../../../../src/storage/commit-log/segment.ts";
+import { quickDisk } from "../../storage/simulated.ts";
 
 const id = { log: 0, baseOffset: 0 };
 const whole = Buffer.from(Array.from({ length: 300 }, (_, at) => at % 251));

@@ -1,7 +1,7 @@
 /** A disk that is full while a snapshot is being installed only delays it (ADR-0004). */
 import { afterEach, expect, test } from "vitest";
 
-import { ReplicaNet, append, until } from "../replica-net.js";
+import { ReplicaNet, append, until } from "../replica-net.ts";
 
 let net: ReplicaNet;
 

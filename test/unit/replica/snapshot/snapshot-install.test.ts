@@ -1,11 +1,11 @@
 /** Installing a snapshot: it takes effect completely or not at all, whatever else happens. */
 import { afterEach, expect, test } from "vitest";
 
-import type { Member } from "../../../../src/raft/index.js";
-import type { Replica } from "../../../../src/replica/replica.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { stride } from "../../../support/sample.js";
-import { ReplicaNet, append, texts, until } from "../replica-net.js";
+import type { Member } from "../../../../src/raft/index.ts";
+import type { Replica } from "../../../../src/replica/replica.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { stride } from "../../../support/sample.ts";
+import { ReplicaNet, append, texts, until } from "../replica-net.ts";
 
 let net: ReplicaNet;
 

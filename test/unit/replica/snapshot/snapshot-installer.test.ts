@@ -4,12 +4,12 @@
  */
 import { beforeEach, expect, test } from "vitest";
 
-import type { Event, Persist } from "../../../../src/raft/index.js";
-import { SnapshotInstaller } from "../../../../src/replica/snapshot/snapshot-installer.js";
-import type { SnapshotInstallerParts } from "../../../../src/replica/snapshot/snapshot-installer.js";
-import type { StateMachine } from "../../../../src/state-machine/state-machine.js";
-import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
-import { outcomeOf, settled } from "../../storage/simulated.js";
+import type { Event, Persist } from "../../../../src/raft/index.ts";
+import { SnapshotInstaller } from "../../../../src/replica/snapshot/snapshot-installer.ts";
+import type { SnapshotInstallerParts } from "../../../../src/replica/snapshot/snapshot-installer.ts";
+import type { StateMachine } from "../../../../src/state-machine/state-machine.ts";
+import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.ts";
+import { outcomeOf, settled } from "../../storage/simulated.ts";
 
 /** The code under test only passes it on. */
 const machine = Object.create(null) as StateMachine;

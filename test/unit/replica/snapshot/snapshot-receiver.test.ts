@@ -6,17 +6,17 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Member } from "../../../../src/raft/index.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Member } from "../../../../src/raft/index.ts";
 import type {
   SnapshotPart,
   SnapshotRequest,
-} from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiver.js";
-import type { SnapshotReceiverParts } from "../../../../src/replica/snapshot/snapshot-receiver.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { DiskError } from "../../../../src/storage/disk/disk.js";
-import { manualClock, outcomeOf, quickDisk } from "../../storage/simulated.js";
+} from "../../../../src/replica/snapshot/snapshot-parts.ts";
+import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiver.ts";
+import type { SnapshotReceiverParts } from "../../../../src/replica/snapshot/snapshot-receiver.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { DiskError } from "../../../../src/storage/disk/disk.ts";
+import { manualClock, outcomeOf, quickDisk } from "../../storage/simulated.ts";
 
 const reserveBytes = 100_000;
 const data = Buffer.from("the bytes of a segment");

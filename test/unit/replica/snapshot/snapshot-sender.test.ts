@@ -1,12 +1,12 @@
 /** Which bytes of a large segment a snapshot sends, and what the sender reports about it. */
 import { expect, onTestFinished, test } from "vitest";
 
-import type { HeldSegment, SnapshotPart } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sender.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-fixture.js";
-import { manualClock, quickDisk } from "../../storage/simulated.js";
+import type { HeldSegment, SnapshotPart } from "../../../../src/replica/snapshot/snapshot-parts.ts";
+import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sender.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-fixture.ts";
+import { manualClock, quickDisk } from "../../storage/simulated.ts";
 
 /** A node with a checkpoint at index 7. Its only segment takes three chunks. */
 async function sender() {

@@ -1,31 +1,31 @@
 /** Snapshots between commit logs on simulated disks: who sends them, what is sent, and how fast. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { Member } from "../../../../src/raft/index.js";
-import type { FetchedSnapshot } from "../../../../src/replica/snapshot/snapshot-installer.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { Member } from "../../../../src/raft/index.ts";
+import type { FetchedSnapshot } from "../../../../src/replica/snapshot/snapshot-installer.ts";
 import type {
   SnapshotPart,
   SnapshotSource,
-} from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiver.js";
-import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sender.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint, CheckpointStore } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { storeName } from "../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { DiskError, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+} from "../../../../src/replica/snapshot/snapshot-parts.ts";
+import { SnapshotReceiver } from "../../../../src/replica/snapshot/snapshot-receiver.ts";
+import { sendSnapshot, SnapshotSender } from "../../../../src/replica/snapshot/snapshot-sender.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint, CheckpointStore } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { storeName } from "../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { DiskError, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
 import {
   add,
   openCommitLog,
   readAll,
   uncached,
-} from "../../storage/commit-log/commit-log-fixture.js";
-import { countingOpenFiles, manualClock, quickDisk, settled } from "../../storage/simulated.js";
+} from "../../storage/commit-log/commit-log-fixture.ts";
+import { countingOpenFiles, manualClock, quickDisk, settled } from "../../storage/simulated.ts";
 
 interface Sender {
   readonly member: Member;

@@ -3,8 +3,8 @@
  */
 import { expect, test } from "vitest";
 
-import { ClockWatch } from "../../../../src/replica/watch/clock-watch.js";
-import { manualClock } from "../../storage/simulated.js";
+import { ClockWatch } from "../../../../src/replica/watch/clock-watch.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 test("warns once if the log is further ahead of the leader's clock than clocks usually differ", () => {
   const clock = manualClock();

@@ -1,8 +1,8 @@
 /** The rules of the cluster's time: jumps of a node's own clock, and the median of the voters. */
 import { expect, test } from "vitest";
 
-import { ClusterTime } from "../../../../src/replica/watch/cluster-time.js";
-import { manualClock } from "../../storage/simulated.js";
+import { ClusterTime } from "../../../../src/replica/watch/cluster-time.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 const hourMs = 3_600_000;
 

@@ -1,10 +1,10 @@
 /** Free space on the disk: when writes are refused, and that they are accepted again. */
 import { expect, test } from "vitest";
 
-import { DiskWatch } from "../../../../src/replica/watch/disk-watch.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { manualClock, settled } from "../../storage/simulated.js";
-import type { ManualClock } from "../../storage/simulated.js";
+import { DiskWatch } from "../../../../src/replica/watch/disk-watch.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { manualClock, settled } from "../../storage/simulated.ts";
+import type { ManualClock } from "../../storage/simulated.ts";
 
 interface Bench {
   readonly watch: DiskWatch;

@@ -1,9 +1,9 @@
 /** A follower's lag: what its leader has committed, compared to what is applied here. */
 import { expect, test } from "vitest";
 
-import type { Message } from "../../../../src/raft/index.js";
-import { Lag } from "../../../../src/replica/watch/lag.js";
-import { manualClock } from "../../storage/simulated.js";
+import type { Message } from "../../../../src/raft/index.ts";
+import { Lag } from "../../../../src/replica/watch/lag.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 function heartbeat(commitIndex: number): Message {
   const common = { from: "a", to: "b", term: 1, round: 0, prevIndex: 0, prevTerm: 0 } as const;

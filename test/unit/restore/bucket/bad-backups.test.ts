@@ -3,18 +3,18 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
-import { describeCluster } from "../../../../src/restore/bucket/describe-cluster.js";
-import { restoreFromBucket } from "../../../../src/restore/bucket/restore-from-bucket.js";
-import { recover } from "../../../../src/restore/recover.js";
-import { BusyStore, StaleCredentials } from "../../../../src/storage/bucket/bucket.js";
-import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
-import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.js";
-import { Report } from "../../../../src/storage/inspect/inspect-report.js";
-import { restart } from "../../service/bucket/operator.js";
-import { quickDisk } from "../../storage/simulated.js";
-import { startSource, startWith } from "./source.js";
-import type { Source } from "./source.js";
+import { checkBucket } from "../../../../src/restore/bucket/check-bucket.ts";
+import { describeCluster } from "../../../../src/restore/bucket/describe-cluster.ts";
+import { restoreFromBucket } from "../../../../src/restore/bucket/restore-from-bucket.ts";
+import { recover } from "../../../../src/restore/recover.ts";
+import { BusyStore, StaleCredentials } from "../../../../src/storage/bucket/bucket.ts";
+import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.ts";
+import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.ts";
+import { Report } from "../../../../src/storage/inspect/inspect-report.ts";
+import { restart } from "../../service/bucket/operator.ts";
+import { quickDisk } from "../../storage/simulated.ts";
+import { startSource, startWith } from "./source.ts";
+import type { Source } from "./source.ts";
 
 const withBases = { bucketLimits: { baseMs: 60_000 } };
 

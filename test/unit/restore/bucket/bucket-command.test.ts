@@ -5,17 +5,17 @@ import { PassThrough, Readable } from "node:stream";
 
 import { describe, expect, test } from "vitest";
 
-import { timeText } from "../../../../src/restore/bucket/backup-catalog.js";
-import type { BucketOptions } from "../../../../src/cli/proglog/bucket/bucket-options.js";
-import { runBucket } from "../../../../src/cli/proglog/bucket/bucket.js";
-import { Output } from "../../../../src/cli/proglog/output.js";
-import type { Client } from "../../../../src/client/client.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { drained } from "../../../support/drained.js";
-import { runWith, surroundingsOf } from "../../cli/proglog/run-with.js";
-import { recoverNode, restart } from "../../service/bucket/operator.js";
-import { startSource } from "./source.js";
-import type { Source } from "./source.js";
+import { timeText } from "../../../../src/restore/bucket/backup-catalog.ts";
+import type { BucketOptions } from "../../../../src/cli/proglog/bucket/bucket-options.ts";
+import { runBucket } from "../../../../src/cli/proglog/bucket/bucket.ts";
+import { Output } from "../../../../src/cli/proglog/output.ts";
+import type { Client } from "../../../../src/client/client.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { drained } from "../../../support/drained.ts";
+import { runWith, surroundingsOf } from "../../cli/proglog/run-with.ts";
+import { recoverNode, restart } from "../../service/bucket/operator.ts";
+import { startSource } from "./source.ts";
+import type { Source } from "./source.ts";
 
 const withBases = { bucketLimits: { baseMs: 60_000 } };
 

@@ -3,25 +3,25 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { timeText } from "../../../../src/restore/bucket/backup-catalog.js";
-import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";
-import { recover } from "../../../../src/restore/recover.js";
-import { restore } from "../../../../src/restore/restore.js";
-import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
-import { BackupReader } from "../../../../src/storage/backup-file.js";
-import { contentsOf, journalName, withChecksum } from "../../../../src/storage/bucket/objects.js";
-import { allSegments, isLocal } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import { controlFrame, frameKinds, stampSlot } from "../../../../src/storage/frame.js";
-import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.js";
-import { Report } from "../../../../src/storage/inspect/inspect-report.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { checkpointFile } from "../../../../src/testing/simulated/checkpoints.js";
-import { badFrame, recordFrame } from "../../../support/bad-entry.js";
-import { quickDisk } from "../../storage/simulated.js";
-import { startSource, startWith } from "./source.js";
-import type { Source } from "./source.js";
+import { timeText } from "../../../../src/restore/bucket/backup-catalog.ts";
+import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.ts";
+import { recover } from "../../../../src/restore/recover.ts";
+import { restore } from "../../../../src/restore/restore.ts";
+import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.ts";
+import { BackupReader } from "../../../../src/storage/backup-file.ts";
+import { contentsOf, journalName, withChecksum } from "../../../../src/storage/bucket/objects.ts";
+import { allSegments, isLocal } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { controlFrame, frameKinds, stampSlot } from "../../../../src/storage/frame.ts";
+import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.ts";
+import { Report } from "../../../../src/storage/inspect/inspect-report.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { checkpointFile } from "../../../../src/testing/simulated/checkpoints.ts";
+import { badFrame, recordFrame } from "../../../support/bad-entry.ts";
+import { quickDisk } from "../../storage/simulated.ts";
+import { startSource, startWith } from "./source.ts";
+import type { Source } from "./source.ts";
 
 const mebibyte = 2 ** 20;
 const withBases = { bucketLimits: { baseMs: 60_000 } };

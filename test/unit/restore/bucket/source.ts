@@ -1,20 +1,20 @@
 /** A simulated cluster with a bucket, and the means to restore it and to start the result. */
 import { onTestFinished } from "vitest";
 
-import { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.js";
-import { restoreFromBucket } from "../../../../src/restore/bucket/restore-from-bucket.js";
-import type { BucketRestoreParts } from "../../../../src/restore/bucket/restore-from-bucket.js";
-import { present } from "../../../../src/common/assert.js";
-import type { Clock } from "../../../../src/common/clock.js";
-import type { LogSettings } from "../../../../src/common/api/log-description.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
-import type { TestCluster } from "../../../../src/testing/test-cluster.js";
-import { startBucketCluster } from "../../../support/bucket-cluster.js";
-import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { quickDisk } from "../../storage/simulated.js";
+import { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.ts";
+import { restoreFromBucket } from "../../../../src/restore/bucket/restore-from-bucket.ts";
+import type { BucketRestoreParts } from "../../../../src/restore/bucket/restore-from-bucket.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { Clock } from "../../../../src/common/clock.ts";
+import type { LogSettings } from "../../../../src/common/api/log-description.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.ts";
+import type { TestCluster } from "../../../../src/testing/test-cluster.ts";
+import { startBucketCluster } from "../../../support/bucket-cluster.ts";
+import type { BucketClusterOptions } from "../../../support/bucket-cluster.ts";
+import { quickDisk } from "../../storage/simulated.ts";
 
 const shortRaftLog = { raftLogFileBytes: 16_384, checkpointBytes: 8192, raftLogKeepBytes: 0 };
 const firstSeed = 100;

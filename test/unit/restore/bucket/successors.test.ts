@@ -1,15 +1,15 @@
 /** A restore names the clusters in the bucket that have replaced the chosen one. */
 import { expect, test } from "vitest";
 
-import type { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.js";
-import { chooseBackup } from "../../../../src/restore/bucket/restore-from-bucket.js";
-import { successorsOf as searchOthers } from "../../../../src/restore/bucket/successors.js";
-import type { Successors } from "../../../../src/restore/bucket/successors.js";
-import { NewerFormatError } from "../../../../src/storage/damage.js";
-import { quickDisk } from "../../storage/simulated.js";
-import { recoverNode, restart } from "../../service/bucket/operator.js";
-import { startSource } from "./source.js";
-import type { Source } from "./source.js";
+import type { BucketCalls } from "../../../../src/restore/bucket/bucket-calls.ts";
+import { chooseBackup } from "../../../../src/restore/bucket/restore-from-bucket.ts";
+import { successorsOf as searchOthers } from "../../../../src/restore/bucket/successors.ts";
+import type { Successors } from "../../../../src/restore/bucket/successors.ts";
+import { NewerFormatError } from "../../../../src/storage/damage.ts";
+import { quickDisk } from "../../storage/simulated.ts";
+import { recoverNode, restart } from "../../service/bucket/operator.ts";
+import { startSource } from "./source.ts";
+import type { Source } from "./source.ts";
 
 async function successorsOf(source: Source, clusterId: string): Promise<Successors | undefined> {
   let found: Successors | undefined;

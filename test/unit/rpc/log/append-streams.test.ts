@@ -4,26 +4,26 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { describe, expect, test } from "vitest";
 
-import { perMessageMax } from "../../../../src/common/api/append-batching.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { countRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { ProduceRequest, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { ProduceBatchStream } from "../../../../src/rpc/log/produce-batch.js";
-import type { ProduceBatchCall } from "../../../../src/rpc/log/produce-batch.js";
-import { ProduceStream } from "../../../../src/rpc/log/produce-stream.js";
-import type { ProduceStreamCall } from "../../../../src/rpc/log/produce-stream.js";
-import { resolveRpcOptions } from "../../../../src/rpc/options.js";
-import { CallGate } from "../../../../src/rpc/server/call-gate.js";
-import type { CallContext } from "../../../../src/rpc/server/call-gate.js";
-import { AuthContext } from "../../../../src/security/auth-context.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
-import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
-import { forwardedKey } from "../../../../src/wire/node-connection.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { refusedWith } from "../../../support/refused.js";
-import { turns } from "../../client/manual-clock.js";
+import { perMessageMax } from "../../../../src/common/api/append-batching.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { countRecords } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { ProduceRequest, ProduceResponse } from "../../../../src/gen/log/v1/log.ts";
+import { ProduceBatchStream } from "../../../../src/rpc/log/produce-batch.ts";
+import type { ProduceBatchCall } from "../../../../src/rpc/log/produce-batch.ts";
+import { ProduceStream } from "../../../../src/rpc/log/produce-stream.ts";
+import type { ProduceStreamCall } from "../../../../src/rpc/log/produce-stream.ts";
+import { resolveRpcOptions } from "../../../../src/rpc/options.ts";
+import { CallGate } from "../../../../src/rpc/server/call-gate.ts";
+import type { CallContext } from "../../../../src/rpc/server/call-gate.ts";
+import { AuthContext } from "../../../../src/security/auth-context.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import { encodeBatchRequest } from "../../../../src/wire/log-codec.ts";
+import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.ts";
+import { forwardedKey } from "../../../../src/wire/node-connection.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { turns } from "../../client/manual-clock.ts";
 import {
   marked,
   nodeLimits,
@@ -31,7 +31,7 @@ import {
   recordsOf,
   testClusterId,
   wireRecord,
-} from "../loopback.js";
+} from "../loopback.ts";
 
 const member = { id: "a", name: "one", rpcAddr: "127.0.0.1:1", httpAddr: "" };
 const options = resolveRpcOptions({

@@ -3,19 +3,19 @@ import { EventEmitter } from "node:events";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { encodeRecords, recordAttributes } from "../../../../src/common/record.js";
-import { Consistency } from "../../../../src/gen/log/v1/log.js";
-import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
-import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
-import { AuthContext } from "../../../../src/security/auth-context.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
-import { Tails } from "../../../../src/service/records/tails.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { ManualClock, turns } from "../../client/manual-clock.js";
-import { recordsOf, startLoopback, until } from "../loopback.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { encodeRecords, recordAttributes } from "../../../../src/common/record.ts";
+import { Consistency } from "../../../../src/gen/log/v1/log.ts";
+import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.ts";
+import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.ts";
+import { AuthContext } from "../../../../src/security/auth-context.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import { ReaderMemory } from "../../../../src/service/readers/reader-memory.ts";
+import { Tails } from "../../../../src/service/records/tails.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { ManualClock, turns } from "../../client/manual-clock.ts";
+import { recordsOf, startLoopback, until } from "../loopback.ts";
 
 /** A call of a reader. Its connection takes messages only when the test says so. */
 class Call extends EventEmitter {

@@ -3,16 +3,16 @@ import type { ClientReadableStream } from "@grpc/grpc-js";
 import { ServerWritableStreamImpl } from "@grpc/grpc-js/build/src/server-call.js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { isStub } from "../../../../src/common/api/cleaning/removal.js";
-import { decodeBatch } from "../../../../src/common/record.js";
-import { Consistency } from "../../../../src/gen/log/v1/log.js";
+import { isStub } from "../../../../src/common/api/cleaning/removal.ts";
+import { decodeBatch } from "../../../../src/common/record.ts";
+import { Consistency } from "../../../../src/gen/log/v1/log.ts";
 import type {
   ConsumeBatchesRequest,
   ConsumeBatchesResponse,
   ConsumeResponse,
-} from "../../../../src/gen/log/v1/log.js";
-import { HolesInLog } from "../../../support/holes-in-log.js";
-import { ask, startLoopback, until } from "../loopback.js";
+} from "../../../../src/gen/log/v1/log.ts";
+import { HolesInLog } from "../../../support/holes-in-log.ts";
+import { ask, startLoopback, until } from "../loopback.ts";
 
 const billion = 1_000_000_000;
 const start = { offset: 0n, consistency: Consistency.UNSPECIFIED };

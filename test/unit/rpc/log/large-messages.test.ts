@@ -1,14 +1,14 @@
 /** Records above gRPC's usual limits reach every node, because options allow up to 16 MiB. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../../src/client/client.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { Message } from "../../../../src/raft/message.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import { addRaftService } from "../../../../src/rpc/peer/raft-service.js";
-import { bulk } from "../../replica/transport-contract.js";
-import { recordsOf, startLoopback, until } from "../loopback.js";
-import { startNode } from "../peer/peer-net.js";
+import { Client } from "../../../../src/client/client.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { Message } from "../../../../src/raft/message.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import { addRaftService } from "../../../../src/rpc/peer/raft-service.ts";
+import { bulk } from "../../replica/transport-contract.ts";
+import { recordsOf, startLoopback, until } from "../loopback.ts";
+import { startNode } from "../peer/peer-net.ts";
 
 const mebibyte = 1024 * 1024;
 const messageBytesMax = 12 * mebibyte;

@@ -1,14 +1,14 @@
 /** A request names its log by number and by name, and never reaches a log of another name. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Client } from "../../../../src/client/client.js";
-import type { LogDescription } from "../../../../src/common/api/log-description.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import type { LogsService } from "../../../../src/service/api.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { ask, produceRequest, recordsOf, startLoopback } from "../loopback.js";
+import { Client } from "../../../../src/client/client.ts";
+import type { LogDescription } from "../../../../src/common/api/log-description.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import type { LogsService } from "../../../../src/service/api.ts";
+import { fromServiceError } from "../../../../src/wire/call-errors.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { ask, produceRequest, recordsOf, startLoopback } from "../loopback.ts";
 
 /** A node with two named logs. Changing `names` is like founding the cluster again. */
 async function start() {

@@ -1,15 +1,15 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { LeaderHint } from "../../../../src/common/errors.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.js";
-import { Access } from "../../../../src/security/access.js";
-import type { CursorsService } from "../../../../src/service/api.js";
-import { accessContent } from "../../../support/security/tokens.js";
-import { ManualClock } from "../../client/manual-clock.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { LeaderHint } from "../../../../src/common/errors.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { ProduceResponse } from "../../../../src/gen/log/v1/log.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.ts";
+import { Access } from "../../../../src/security/access.ts";
+import type { CursorsService } from "../../../../src/service/api.ts";
+import { accessContent } from "../../../support/security/tokens.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
 import {
   ask,
   detailsOf,
@@ -18,9 +18,9 @@ import {
   recordsOf,
   startLoopback,
   until,
-} from "../loopback.js";
-import type { Loopback } from "../loopback.js";
-import { startProxy } from "../peer/peer-net.js";
+} from "../loopback.ts";
+import type { Loopback } from "../loopback.ts";
+import { startProxy } from "../peer/peer-net.ts";
 
 const relayed = { isForwarded: true };
 

@@ -6,20 +6,20 @@ import { expect, onTestFinished, test } from "vitest";
 import type {
   CursorDescription,
   LogDescription,
-} from "../../../../src/common/api/log-description.js";
-import type { ErrorCode } from "../../../../src/common/errors.js";
-import { LogClient } from "../../../../src/gen/log/v1/log.js";
+} from "../../../../src/common/api/log-description.ts";
+import type { ErrorCode } from "../../../../src/common/errors.ts";
+import { LogClient } from "../../../../src/gen/log/v1/log.ts";
 import type {
   ListLogsResponse,
   ProduceBatchRequest,
   ProduceBatchResponse,
-} from "../../../../src/gen/log/v1/log.js";
-import { Access } from "../../../../src/security/access.js";
-import type { CursorsService, LogChanges, LogsService } from "../../../../src/service/api.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
-import { credentialsWith } from "../../../../src/wire/credentials.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { accessContent } from "../../../support/security/tokens.js";
+} from "../../../../src/gen/log/v1/log.ts";
+import { Access } from "../../../../src/security/access.ts";
+import type { CursorsService, LogChanges, LogsService } from "../../../../src/service/api.ts";
+import { fromServiceError } from "../../../../src/wire/call-errors.ts";
+import { credentialsWith } from "../../../../src/wire/credentials.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { accessContent } from "../../../support/security/tokens.ts";
 import {
   ask,
   Collected,
@@ -28,7 +28,7 @@ import {
   recordsOf,
   startLoopback,
   until,
-} from "../loopback.js";
+} from "../loopback.ts";
 
 const token = "token-of-the-orders-service";
 const orders = { name: "orders", right: "admin", token, logs: ["orders*"] };

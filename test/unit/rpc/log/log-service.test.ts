@@ -8,25 +8,25 @@ import { ServerWritableStreamImpl } from "@grpc/grpc-js/build/src/server-call.js
 import { loadSync } from "@grpc/proto-loader";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { ProduceRequest } from "../../../../src/gen/log/v1/log.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { ProduceRequest } from "../../../../src/gen/log/v1/log.ts";
 import type {
   ConsumeBatchesResponse,
   ConsumeResponse,
   GetServersResponse,
   ProduceBatchResponse,
   ProduceResponse,
-} from "../../../../src/gen/log/v1/log.js";
-import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
-import { AuthContext } from "../../../../src/security/auth-context.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
-import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
-import { Tails } from "../../../../src/service/records/tails.js";
-import { MemoryLog } from "../../../support/memory-log.js";
+} from "../../../../src/gen/log/v1/log.ts";
+import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.ts";
+import { AuthContext } from "../../../../src/security/auth-context.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.ts";
+import { ReaderMemory } from "../../../../src/service/readers/reader-memory.ts";
+import { Tails } from "../../../../src/service/records/tails.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
 import {
   ask,
   Collected,
@@ -37,8 +37,8 @@ import {
   recordsOf,
   startLoopback,
   until,
-} from "../loopback.js";
-import type { Loopback } from "../loopback.js";
+} from "../loopback.ts";
+import type { Loopback } from "../loopback.ts";
 
 const outOfRange = 11;
 const invalidArgument = 3;

@@ -2,20 +2,20 @@
 import type { ServiceError } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { Outcome } from "../../../../src/gen/log/v1/log.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { Outcome } from "../../../../src/gen/log/v1/log.ts";
 import type {
   GetOutcomeResponse,
   ProduceBatchRequest,
   ProduceBatchResponse,
   ProduceRequest,
   ProduceResponse,
-} from "../../../../src/gen/log/v1/log.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import { keyedProducer, namedProducer } from "../../../../src/service/records/producer.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
-import { fromProduceError } from "../../../../src/wire/described-error.js";
+} from "../../../../src/gen/log/v1/log.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import { keyedProducer, namedProducer } from "../../../../src/service/records/producer.ts";
+import { fromServiceError } from "../../../../src/wire/call-errors.ts";
+import { fromProduceError } from "../../../../src/wire/described-error.ts";
 import {
   ask,
   Collected,
@@ -26,9 +26,9 @@ import {
   recordsOf,
   startLoopback,
   until,
-} from "../loopback.js";
-import type { Loopback } from "../loopback.js";
-import { startProxy } from "../peer/peer-net.js";
+} from "../loopback.ts";
+import type { Loopback } from "../loopback.ts";
+import { startProxy } from "../peer/peer-net.ts";
 
 const invalidArgument = 3;
 const forwarded = "proglog-forwarded";

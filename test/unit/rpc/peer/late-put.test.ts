@@ -7,8 +7,8 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import { startNode } from "../../../../src/index.js";
+import { HttpClient } from "../../../../src/client/http.ts";
+import { startNode } from "../../../../src/index.ts";
 
 test("settings whose caller has left are carried out, unless their ticket is outdated", async () => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-late-put-"));

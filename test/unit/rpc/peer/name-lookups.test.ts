@@ -1,8 +1,8 @@
 /** Lookups of host names: each name once at a time, and at most two names at once. */
 import { expect, test } from "vitest";
 
-import { NameLookups } from "../../../../src/rpc/peer/name-lookups.js";
-import { turns } from "../../client/manual-clock.js";
+import { NameLookups } from "../../../../src/rpc/peer/name-lookups.ts";
+import { turns } from "../../client/manual-clock.ts";
 
 function world() {
   const started: string[] = [];

@@ -6,10 +6,10 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import { startNode } from "../../../../src/index.js";
-import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
-import { unpackFormat } from "../../../formats/packed.js";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import { startNode } from "../../../../src/index.ts";
+import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.ts";
+import { unpackFormat } from "../../../formats/packed.ts";
 
 test("an older peer is refused, and is told the upgrade step", async () => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-older-peer-"));

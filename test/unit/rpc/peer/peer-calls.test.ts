@@ -3,27 +3,27 @@
  */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import type { ClusterChange } from "../../../../src/common/api/cluster-change.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { Consistency } from "../../../../src/gen/log/v1/log.js";
+import type { ClusterChange } from "../../../../src/common/api/cluster-change.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { Consistency } from "../../../../src/gen/log/v1/log.ts";
 import {
   memberFromWire,
   proposalFromWire,
   viewFromWire,
-} from "../../../../src/rpc/cluster-service.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.js";
+} from "../../../../src/rpc/cluster-service.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.ts";
 import type {
   AppendOutcome,
   LogChanges,
   LogService,
   LogsService,
-} from "../../../../src/service/api.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { refusedWith } from "../../../support/refused.js";
-import { ManualClock } from "../../client/manual-clock.js";
-import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
+} from "../../../../src/service/api.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
+import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.ts";
 
 const relayed = { isForwarded: true };
 

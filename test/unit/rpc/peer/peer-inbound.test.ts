@@ -4,13 +4,13 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import type { NodeInfo } from "../../../../src/replica/transport.js";
-import { handshakeMetadata } from "../../../../src/rpc/peer/peer-handshake.js";
-import type { PeerStreamKind } from "../../../../src/rpc/peer/peer-handshake.js";
-import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
-import { encodeMessage } from "../../../../src/rpc/peer/raft-codec.js";
-import { ManualClock } from "../../client/manual-clock.js";
-import { testClusterId } from "./peer-net.js";
+import type { NodeInfo } from "../../../../src/replica/transport.ts";
+import { handshakeMetadata } from "../../../../src/rpc/peer/peer-handshake.ts";
+import type { PeerStreamKind } from "../../../../src/rpc/peer/peer-handshake.ts";
+import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.ts";
+import { encodeMessage } from "../../../../src/rpc/peer/raft-codec.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
+import { testClusterId } from "./peer-net.ts";
 
 function memberOf(digit: number): NodeInfo {
   const id = `00000000-0000-4000-8000-00000000000${digit}`;

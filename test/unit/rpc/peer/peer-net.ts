@@ -8,19 +8,19 @@ import { connect, createServer } from "node:net";
 
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import type { Tags } from "../../../../src/common/tags.js";
-import type { NodeInfo } from "../../../../src/replica/transport.js";
-import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
-import type { PeerTransportOptions } from "../../../../src/rpc/peer/peer-transport.js";
-import { addRaftService } from "../../../../src/rpc/peer/raft-service.js";
-import type { SegmentHandler } from "../../../../src/rpc/peer/segment-wire.js";
-import type { SnapshotHandler } from "../../../../src/rpc/peer/snapshot-stream.js";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import type { Tags } from "../../../../src/common/tags.ts";
+import type { NodeInfo } from "../../../../src/replica/transport.ts";
+import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.ts";
+import type { PeerTransportOptions } from "../../../../src/rpc/peer/peer-transport.ts";
+import { addRaftService } from "../../../../src/rpc/peer/raft-service.ts";
+import type { SegmentHandler } from "../../../../src/rpc/peer/segment-wire.ts";
+import type { SnapshotHandler } from "../../../../src/rpc/peer/snapshot-stream.ts";
 import {
   enlargeServerWindow,
   serverChannelOptions,
-} from "../../../../src/rpc/server/http2-window.js";
-import type { TransportNet, TransportNode } from "../../replica/transport-contract.js";
+} from "../../../../src/rpc/server/http2-window.ts";
+import type { TransportNet, TransportNode } from "../../replica/transport-contract.ts";
 
 export interface LoggedEvent {
   readonly event: string;

@@ -3,15 +3,15 @@ import { randomUUID } from "node:crypto";
 
 import { afterEach, describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
 import type {
   SegmentAnswer,
   SegmentRequest,
-} from "../../../../src/replica/repair/segment-exchange.js";
-import { segmentHandler, segmentSource } from "../../../../src/rpc/peer/segment-wire.js";
-import { refusedWith } from "../../../support/refused.js";
-import { startNode } from "./peer-net.js";
-import type { PeerNodeOptions } from "./peer-net.js";
+} from "../../../../src/replica/repair/segment-exchange.ts";
+import { segmentHandler, segmentSource } from "../../../../src/rpc/peer/segment-wire.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { startNode } from "./peer-net.ts";
+import type { PeerNodeOptions } from "./peer-net.ts";
 
 type Node = Awaited<ReturnType<typeof startNode>>;
 const cleanups: (() => Promise<void>)[] = [];

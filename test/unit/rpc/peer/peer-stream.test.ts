@@ -4,11 +4,11 @@ import { EventEmitter } from "node:events";
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
-import type { Message } from "../../../../src/raft/message.js";
-import { PeerStream } from "../../../../src/rpc/peer/peer-stream.js";
-import type { PeerStreamPort } from "../../../../src/rpc/peer/peer-stream.js";
-import type { ManagedChannel } from "../../../../src/wire/managed-channel.js";
-import { ManualClock, turns } from "../../client/manual-clock.js";
+import type { Message } from "../../../../src/raft/message.ts";
+import { PeerStream } from "../../../../src/rpc/peer/peer-stream.ts";
+import type { PeerStreamPort } from "../../../../src/rpc/peer/peer-stream.ts";
+import type { ManagedChannel } from "../../../../src/wire/managed-channel.ts";
+import { ManualClock, turns } from "../../client/manual-clock.ts";
 
 /** A stream to the peer. It holds messages until the test takes them. */
 class Link extends EventEmitter {

@@ -7,18 +7,18 @@ import { Client, credentials, Metadata, status } from "@grpc/grpc-js";
 import type { ClientDuplexStream, ServiceError } from "@grpc/grpc-js";
 import { afterEach, describe, expect, test, vi } from "vitest";
 
-import { RaftService } from "../../../../src/gen/raft/v1/raft.js";
-import { encodeMessage } from "../../../../src/rpc/peer/raft-codec.js";
+import { RaftService } from "../../../../src/gen/raft/v1/raft.ts";
+import { encodeMessage } from "../../../../src/rpc/peer/raft-codec.ts";
 import {
   bulk,
   connect,
   heartbeat,
   transportContract,
   until,
-} from "../../replica/transport-contract.js";
-import { makePeerNet, pause, startNode, startProxy, testClusterId } from "./peer-net.js";
-import { TcpProxy } from "../../../support/cluster/tcp-proxy.js";
-import type { PeerNodeOptions } from "./peer-net.js";
+} from "../../replica/transport-contract.ts";
+import { makePeerNet, pause, startNode, startProxy, testClusterId } from "./peer-net.ts";
+import { TcpProxy } from "../../../support/cluster/tcp-proxy.ts";
+import type { PeerNodeOptions } from "./peer-net.ts";
 
 transportContract("gRPC on loopback", makePeerNet);
 

@@ -1,17 +1,17 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { ExchangeRequest } from "../../../../src/gen/raft/v1/raft.js";
-import { fitnesses } from "../../../../src/raft/message.js";
-import type { Entry, Message } from "../../../../src/raft/message.js";
-import { encodeEntries, frameOf } from "../../../../src/replica/entry-frame.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { ExchangeRequest } from "../../../../src/gen/raft/v1/raft.ts";
+import { fitnesses } from "../../../../src/raft/message.ts";
+import type { Entry, Message } from "../../../../src/raft/message.ts";
+import { encodeEntries, frameOf } from "../../../../src/replica/entry-frame.ts";
 import {
   MessageEncoder,
   decodeMessage,
   encodeMessage,
-} from "../../../../src/rpc/peer/raft-codec.js";
-import { controlFrame, frameKinds } from "../../../../src/storage/frame.js";
+} from "../../../../src/rpc/peer/raft-codec.ts";
+import { controlFrame, frameKinds } from "../../../../src/storage/frame.ts";
 
 const ends = { from: "a", to: "b" };
 const u53 = fc.maxSafeNat();

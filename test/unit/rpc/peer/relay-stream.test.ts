@@ -3,18 +3,18 @@ import { EventEmitter, getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.js";
-import { perMessageMax } from "../../../../src/common/api/append-batching.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { tracesMax } from "../../../../src/common/traceparent.js";
-import type { Span } from "../../../../src/observability/tracing.js";
-import { RelayStream } from "../../../../src/rpc/peer/relay-stream.js";
-import type { RelayLimits } from "../../../../src/rpc/peer/relay-stream.js";
-import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import type { AppendAnswer, AppendRequest } from "../../../../src/service/api.js";
-import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
-import { ManualClock, turns } from "../../client/manual-clock.js";
-import { recordsOf } from "../loopback.js";
+import type { ProduceBatchCall } from "../../../../src/client/grpc/node-calls.ts";
+import { perMessageMax } from "../../../../src/common/api/append-batching.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { tracesMax } from "../../../../src/common/traceparent.ts";
+import type { Span } from "../../../../src/observability/tracing.ts";
+import { RelayStream } from "../../../../src/rpc/peer/relay-stream.ts";
+import type { RelayLimits } from "../../../../src/rpc/peer/relay-stream.ts";
+import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.ts";
+import type { AppendAnswer, AppendRequest } from "../../../../src/service/api.ts";
+import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.ts";
+import { ManualClock, turns } from "../../client/manual-clock.ts";
+import { recordsOf } from "../loopback.ts";
 
 /** A connection to the leader. It takes `room` messages before its buffer is full. */
 class Link extends EventEmitter implements ProduceBatchCall {

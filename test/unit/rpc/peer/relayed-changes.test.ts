@@ -1,9 +1,9 @@
 /** A node or gateway passes on a change only if the leader can keep it from arriving too late. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import { startLoopback } from "../loopback.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import { startLoopback } from "../loopback.ts";
 
 async function start() {
   const { address, world } = await startLoopback();

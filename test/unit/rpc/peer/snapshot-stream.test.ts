@@ -7,9 +7,9 @@ import { expect, test } from "vitest";
 import type {
   FetchSnapshotRequest,
   FetchSnapshotResponse,
-} from "../../../../src/gen/raft/v1/raft.js";
-import { sendSnapshot } from "../../../../src/rpc/peer/snapshot-stream.js";
-import { turns } from "../../client/manual-clock.js";
+} from "../../../../src/gen/raft/v1/raft.ts";
+import { sendSnapshot } from "../../../../src/rpc/peer/snapshot-stream.ts";
+import { turns } from "../../client/manual-clock.ts";
 
 test("ends when the receiver disconnects while parts wait for the connection", async () => {
   // grpc-js never calls back for a write that was under way when the connection broke.

@@ -3,20 +3,20 @@ import { Readable } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
+import { systemClock } from "../../../../src/common/system.ts";
 import type {
   FetchSnapshotRequest,
   FetchSnapshotResponse,
-} from "../../../../src/gen/raft/v1/raft.js";
+} from "../../../../src/gen/raft/v1/raft.ts";
 import type {
   SnapshotPart,
   SnapshotRequest,
-} from "../../../../src/replica/snapshot/snapshot-parts.js";
-import type { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
-import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.js";
-import { encodeCheckpoint } from "../../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { refusedWith } from "../../../support/refused.js";
+} from "../../../../src/replica/snapshot/snapshot-parts.ts";
+import type { PeerTransport } from "../../../../src/rpc/peer/peer-transport.ts";
+import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.ts";
+import { encodeCheckpoint } from "../../../../src/storage/checkpoint/checkpoint-text.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { refusedWith } from "../../../support/refused.ts";
 
 const never = new AbortController().signal;
 const peer = { id: "b", name: "b", rpcAddr: "", httpAddr: "" };

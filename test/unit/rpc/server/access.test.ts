@@ -4,15 +4,15 @@ import { readFileSync } from "node:fs";
 import { credentials, makeGenericClientConstructor, status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.js";
-import { LogClient, LogService } from "../../../../src/gen/log/v1/log.js";
-import { RaftService } from "../../../../src/gen/raft/v1/raft.js";
-import { rightOf } from "../../../../src/rpc/server/access-check.js";
-import { Access, rights } from "../../../../src/security/access.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
-import { credentialsWith } from "../../../../src/wire/credentials.js";
-import { accessContent, tokenOf } from "../../../support/security/tokens.js";
-import { ask, Collected, failureOf, produceRequest, startLoopback } from "../loopback.js";
+import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.ts";
+import { LogClient, LogService } from "../../../../src/gen/log/v1/log.ts";
+import { RaftService } from "../../../../src/gen/raft/v1/raft.ts";
+import { rightOf } from "../../../../src/rpc/server/access-check.ts";
+import { Access, rights } from "../../../../src/security/access.ts";
+import { fromServiceError } from "../../../../src/wire/call-errors.ts";
+import { credentialsWith } from "../../../../src/wire/credentials.ts";
+import { accessContent, tokenOf } from "../../../support/security/tokens.ts";
+import { ask, Collected, failureOf, produceRequest, startLoopback } from "../loopback.ts";
 
 const access = new Access(accessContent);
 const StubClient = makeGenericClientConstructor({}, "any");

@@ -12,14 +12,14 @@ import {
   HealthCheckRequest,
   HealthCheckResponse,
   HealthCheckResponse_ServingStatus as ServingStatus,
-} from "../../../../src/gen/grpc/health/v1/health.js";
-import { Consistency, LogClient } from "../../../../src/gen/log/v1/log.js";
-import { resolveRpcOptions } from "../../../../src/rpc/options.js";
-import { CallGate } from "../../../../src/rpc/server/call-gate.js";
-import { Access } from "../../../../src/security/access.js";
-import { credentialsWith } from "../../../../src/wire/credentials.js";
-import { accessContent, tokenOf } from "../../../support/security/tokens.js";
-import { ManualClock } from "../../client/manual-clock.js";
+} from "../../../../src/gen/grpc/health/v1/health.ts";
+import { Consistency, LogClient } from "../../../../src/gen/log/v1/log.ts";
+import { resolveRpcOptions } from "../../../../src/rpc/options.ts";
+import { CallGate } from "../../../../src/rpc/server/call-gate.ts";
+import { Access } from "../../../../src/security/access.ts";
+import { credentialsWith } from "../../../../src/wire/credentials.ts";
+import { accessContent, tokenOf } from "../../../support/security/tokens.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
 import {
   ask,
   Collected,
@@ -27,7 +27,7 @@ import {
   nodeLimits,
   produceRequest,
   startLoopback,
-} from "../loopback.js";
+} from "../loopback.ts";
 
 const access = new Access(accessContent);
 const StubClient = makeGenericClientConstructor({}, "any");

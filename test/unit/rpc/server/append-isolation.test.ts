@@ -1,16 +1,16 @@
 /** An append that is bad or stuck doesn't fail or delay the others on its stream. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { peerMessageBytesMax } from "../../../../src/agent/node-core.js";
-import { Client } from "../../../../src/client/client.js";
-import type { LogDescription } from "../../../../src/common/api/log-description.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import type { LogsService } from "../../../../src/service/api.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { recordsOf, startLoopback, until } from "../loopback.js";
-import type { LoopbackSettings } from "../loopback.js";
+import { peerMessageBytesMax } from "../../../../src/agent/node-core.ts";
+import { Client } from "../../../../src/client/client.ts";
+import type { LogDescription } from "../../../../src/common/api/log-description.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import type { LogsService } from "../../../../src/service/api.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { recordsOf, startLoopback, until } from "../loopback.ts";
+import type { LoopbackSettings } from "../loopback.ts";
 
 /** A node on which every name stands for the log `named`, a client, and a relay. */
 async function start(options: LoopbackSettings["options"] = {}) {

@@ -2,15 +2,15 @@
 import { Metadata } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
-import { openTracer } from "../../../../src/agent/tracer.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { ConsumeResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { waitsForReplication } from "../../../../src/service/api.js";
-import type { MemoryLog } from "../../../support/memory-log.js";
-import { TraceCollector } from "../../observability/trace-collector.js";
-import type { CollectedSpan } from "../../observability/trace-collector.js";
-import { Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
-import type { Loopback } from "../loopback.js";
+import { openTracer } from "../../../../src/agent/tracer.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { ConsumeResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.ts";
+import { waitsForReplication } from "../../../../src/service/api.ts";
+import type { MemoryLog } from "../../../support/memory-log.ts";
+import { TraceCollector } from "../../observability/trace-collector.ts";
+import type { CollectedSpan } from "../../observability/trace-collector.ts";
+import { Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.ts";
+import type { Loopback } from "../loopback.ts";
 
 const traceId = "a".repeat(32);
 const callerSpan = "b7ad6b7169203331";

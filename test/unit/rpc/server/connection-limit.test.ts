@@ -6,8 +6,8 @@ import type { AddressInfo } from "node:net";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { ConnectionLimit, spareConnections } from "../../../../src/rpc/server/connection-limit.js";
-import { forwardedKey } from "../../../../src/wire/node-connection.js";
+import { ConnectionLimit, spareConnections } from "../../../../src/rpc/server/connection-limit.ts";
+import { forwardedKey } from "../../../../src/wire/node-connection.ts";
 
 test("beyond the limit, clients push out each other, but no member", async () => {
   const server = createServer((_, response) => response.end());

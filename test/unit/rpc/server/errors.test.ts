@@ -2,14 +2,14 @@ import { Metadata, status } from "@grpc/grpc-js";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { errorTable, ProglogError } from "../../../../src/common/errors.js";
-import type { ErrorCode } from "../../../../src/common/errors.js";
-import type { ProduceBatchResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import { checkConcern } from "../../../../src/service/records/write-concern.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
-import { describedError, fromProduceError } from "../../../../src/wire/described-error.js";
-import { refusedWith } from "../../../support/refused.js";
+import { errorTable, ProglogError } from "../../../../src/common/errors.ts";
+import type { ErrorCode } from "../../../../src/common/errors.ts";
+import type { ProduceBatchResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.ts";
+import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.ts";
+import { checkConcern } from "../../../../src/service/records/write-concern.ts";
+import { fromServiceError } from "../../../../src/wire/call-errors.ts";
+import { describedError, fromProduceError } from "../../../../src/wire/described-error.ts";
+import { refusedWith } from "../../../support/refused.ts";
 import {
   ask,
   Collected,
@@ -18,7 +18,7 @@ import {
   produceRequest,
   recordsOf,
   startLoopback,
-} from "../loopback.js";
+} from "../loopback.ts";
 
 const codes = Object.keys(errorTable) as ErrorCode[];
 const leader = { id: "a", name: "two", rpcAddr: "127.0.0.1:1", httpAddr: "127.0.0.1:2" };

@@ -4,8 +4,8 @@ import { EventEmitter } from "node:events";
 import { Client, credentials, Server, ServerCredentials } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { partialMessageInterceptor } from "../../../../src/rpc/server/partial-messages.js";
-import { manualClock } from "../../storage/simulated.js";
+import { partialMessageInterceptor } from "../../../../src/rpc/server/partial-messages.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 function watched() {
   const reports: string[] = [];

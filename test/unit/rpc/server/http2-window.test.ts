@@ -5,15 +5,15 @@ import { connect } from "node:http2";
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { RaftService } from "../../../../src/gen/raft/v1/raft.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { RaftService } from "../../../../src/gen/raft/v1/raft.ts";
 import {
   allowResets,
   enlargeServerWindow,
   serverChannelOptions,
-} from "../../../../src/rpc/server/http2-window.js";
-import { channelOptions, windowBytes } from "../../../../src/wire/managed-channel.js";
-import { ping, survivesResets } from "../resets.js";
+} from "../../../../src/rpc/server/http2-window.ts";
+import { channelOptions, windowBytes } from "../../../../src/wire/managed-channel.ts";
+import { ping, survivesResets } from "../resets.ts";
 
 const smallWindowBytes = 65_535;
 const chunkBytes = 8192;

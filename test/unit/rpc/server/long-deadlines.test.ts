@@ -5,7 +5,7 @@ import { connect } from "node:http2";
 import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { startLoopback } from "../loopback.js";
+import { startLoopback } from "../loopback.ts";
 
 test.each(["720H", "27000H", "43200M", "2592000S", "4294968S"])(
   "a call with the timeout %s outlasts one with a short timeout",

@@ -5,12 +5,12 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { resolveRpcOptions } from "../../../../src/rpc/options.js";
-import { CallGate } from "../../../../src/rpc/server/call-gate.js";
-import { bindings } from "../../../../src/wire/bindings.js";
-import { nodeLimits } from "../loopback.js";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { resolveRpcOptions } from "../../../../src/rpc/options.ts";
+import { CallGate } from "../../../../src/rpc/server/call-gate.ts";
+import { bindings } from "../../../../src/wire/bindings.ts";
+import { nodeLimits } from "../loopback.ts";
 
 const numbers = Array.from({ length: 1000 }, (_, at) => at);
 

@@ -5,11 +5,11 @@
 import { Metadata } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { Channels } from "../../../../src/client/grpc/channel.js";
-import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
-import { credentialsWith } from "../../../../src/wire/credentials.js";
+import { Channels } from "../../../../src/client/grpc/channel.ts";
+import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.ts";
+import { credentialsWith } from "../../../../src/wire/credentials.ts";
 import {
   ask,
   detailsOf,
@@ -18,8 +18,8 @@ import {
   recordsOf,
   startLoopback,
   testClusterId,
-} from "../loopback.js";
-import type { Loopback } from "../loopback.js";
+} from "../loopback.ts";
+import type { Loopback } from "../loopback.ts";
 
 const formerId = "deadbeef-0000-4000-8000-000000000000";
 const fresh = { id: "two", name: "two", rpcAddr: "127.0.0.1:8401", httpAddr: "" };

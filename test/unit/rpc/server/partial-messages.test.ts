@@ -5,12 +5,12 @@ import type { ClientHttp2Session, ClientHttp2Stream } from "node:http2";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import type { ProduceBatchResponse } from "../../../../src/gen/log/v1/log.js";
-import { partialMessageInterceptor } from "../../../../src/rpc/server/partial-messages.js";
-import { Access } from "../../../../src/security/access.js";
-import { accessContent, bearer } from "../../../support/security/tokens.js";
-import { manualClock } from "../../storage/simulated.js";
-import { ask, Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
+import type { ProduceBatchResponse } from "../../../../src/gen/log/v1/log.ts";
+import { partialMessageInterceptor } from "../../../../src/rpc/server/partial-messages.ts";
+import { Access } from "../../../../src/security/access.ts";
+import { accessContent, bearer } from "../../../support/security/tokens.ts";
+import { manualClock } from "../../storage/simulated.ts";
+import { ask, Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.ts";
 
 const kibibyte = 1024;
 const options = { messageBytesMax: 1024 * kibibyte, partialBytesMax: 1024 * kibibyte };

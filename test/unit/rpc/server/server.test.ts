@@ -9,11 +9,11 @@ import type { Client, ClientReadableStream, MethodDefinition } from "@grpc/grpc-
 import { loadSync } from "@grpc/proto-loader";
 import { expect, onTestFinished, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.js";
-import { resolveRpcOptions } from "../../../../src/rpc/options.js";
-import type { CursorsService } from "../../../../src/service/api.js";
-import { ManualClock } from "../../client/manual-clock.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.ts";
+import { resolveRpcOptions } from "../../../../src/rpc/options.ts";
+import type { CursorsService } from "../../../../src/service/api.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
 import {
   ask,
   Collected,
@@ -24,7 +24,7 @@ import {
   startLoopback,
   testClusterId,
   until,
-} from "../loopback.js";
+} from "../loopback.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 const protos = join(root, "proto", "grpc");
@@ -319,7 +319,6 @@ test.each([
 
 test("a process exits by itself after its server and its calls are closed", async () => {
   const script = join(import.meta.dirname, "../leak-probe.ts");
-  const tsx = join(root, "node_modules", ".bin", "tsx");
-  const { stdout } = await promisify(execFile)(tsx, [script], { timeout: 25_000 });
+  const { stdout } = await promisify(execFile)(process.execPath, [script], { timeout: 25_000 });
   expect(stdout).toContain("produced at 0, sockets and timers left: none");
 });

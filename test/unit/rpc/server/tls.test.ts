@@ -6,23 +6,23 @@ import { makeGenericClientConstructor, status } from "@grpc/grpc-js";
 import type { ServiceError } from "@grpc/grpc-js";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.ts";
 import {
   HealthCheckResponse_ServingStatus,
   HealthClient,
-} from "../../../../src/gen/grpc/health/v1/health.js";
-import type { HealthCheckResponse } from "../../../../src/gen/grpc/health/v1/health.js";
-import { LogClient } from "../../../../src/gen/log/v1/log.js";
-import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.js";
-import { Access } from "../../../../src/security/access.js";
-import { credentialsWith } from "../../../../src/wire/credentials.js";
-import type { Secrets } from "../../../../src/wire/credentials.js";
-import { TlsFiles } from "../../../../src/wire/tls/tls-files.js";
-import { TestAuthority } from "../../../support/security/certificates.js";
-import type { TlsParts } from "../../../support/security/certificates.js";
-import { ask, Collected, failureOf, produceRequest, startLoopback } from "../loopback.js";
-import type { Loopback } from "../loopback.js";
+} from "../../../../src/gen/grpc/health/v1/health.ts";
+import type { HealthCheckResponse } from "../../../../src/gen/grpc/health/v1/health.ts";
+import { LogClient } from "../../../../src/gen/log/v1/log.ts";
+import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.ts";
+import { Access } from "../../../../src/security/access.ts";
+import { credentialsWith } from "../../../../src/wire/credentials.ts";
+import type { Secrets } from "../../../../src/wire/credentials.ts";
+import { TlsFiles } from "../../../../src/wire/tls/tls-files.ts";
+import { TestAuthority } from "../../../support/security/certificates.ts";
+import type { TlsParts } from "../../../support/security/certificates.ts";
+import { ask, Collected, failureOf, produceRequest, startLoopback } from "../loopback.ts";
+import type { Loopback } from "../loopback.ts";
 
 const StubClient = makeGenericClientConstructor({}, "any");
 

@@ -3,15 +3,15 @@ import type { X509Certificate } from "node:crypto";
 
 import { expect, test, vi } from "vitest";
 
-import { plainCaller } from "../../../../src/common/caller.js";
-import { Session } from "../../../../src/kafka/session.js";
-import { Access } from "../../../../src/security/access.js";
-import { AuthContext } from "../../../../src/security/auth-context.js";
-import { hasRange, rangesFor } from "../../../../src/security/keys/scope.js";
-import { SignedTokens } from "../../../../src/security/signed-tokens.js";
-import { shop, shopToken } from "../../../support/security/provider.js";
-import { accessContent } from "../../../support/security/tokens.js";
-import { ManualClock } from "../../client/manual-clock.js";
+import { plainCaller } from "../../../../src/common/caller.ts";
+import { Session } from "../../../../src/kafka/session.ts";
+import { Access } from "../../../../src/security/access.ts";
+import { AuthContext } from "../../../../src/security/auth-context.ts";
+import { hasRange, rangesFor } from "../../../../src/security/keys/scope.ts";
+import { SignedTokens } from "../../../../src/security/signed-tokens.ts";
+import { shop, shopToken } from "../../../support/security/provider.ts";
+import { accessContent } from "../../../support/security/tokens.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
 
 const reader = { right: "read", issuer: "shop", claims: {} };
 const users = { ...reader, name: "users", logs: ["chats"], keys: ["{sub}/*"] };

@@ -1,9 +1,9 @@
 /** How far back the backup goes while a voter doesn't tell its `--backup-keep-ms`. */
 import { expect, test } from "vitest";
 
-import { BackupRetention } from "../../../../src/service/bucket/backup-retention.js";
-import type { TermParts } from "../../../../src/service/bucket/term.js";
-import type { BucketNotes } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { BackupRetention } from "../../../../src/service/bucket/backup-retention.ts";
+import type { TermParts } from "../../../../src/service/bucket/term.ts";
+import type { BucketNotes } from "../../../../src/storage/checkpoint/checkpoint.ts";
 
 const dayMs = 86_400_000;
 

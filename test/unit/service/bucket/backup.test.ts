@@ -1,16 +1,16 @@
 /** The journal and the bases that a leader keeps in a simulated bucket. */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { oldestNeeded } from "../../../../src/service/bucket/bases.js";
-import { bucketLimits } from "../../../../src/service/bucket/limits.js";
-import { withChecksum } from "../../../../src/storage/bucket/objects.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
-import { coreOf } from "../cleaning/world.js";
-import { restart as restartAll, runTask } from "./operator.js";
-import { dayMs, range, startWithBucket } from "./world.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { oldestNeeded } from "../../../../src/service/bucket/bases.ts";
+import { bucketLimits } from "../../../../src/service/bucket/limits.ts";
+import { withChecksum } from "../../../../src/storage/bucket/objects.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.ts";
+import { coreOf } from "../cleaning/world.ts";
+import { restart as restartAll, runTask } from "./operator.ts";
+import { dayMs, range, startWithBucket } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof startWithBucket>>;
 

@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 
-import { BusyStore } from "../../../../src/storage/bucket/bucket.js";
-import { startSource } from "../../restore/bucket/source.js";
-import { codesOf, recoverNode, restart, runTask } from "./operator.js";
+import { BusyStore } from "../../../../src/storage/bucket/bucket.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import { codesOf, recoverNode, restart, runTask } from "./operator.ts";
 
 const bucketLimits = { sweepMs: 5000, readBackPauseMs: 10, requestMs: 500, retryMsMax: 200 };
 

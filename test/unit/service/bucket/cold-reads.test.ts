@@ -3,12 +3,12 @@ import { randomBytes } from "node:crypto";
 
 import { describe, expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { ListRequest } from "../../../../src/service/api.js";
-import { recordOf } from "../cleaning/world.js";
-import { startCold } from "./cold-world.js";
-import type { ColdWorld } from "./cold-world.js";
+import { present } from "../../../../src/common/assert.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { ListRequest } from "../../../../src/service/api.ts";
+import { recordOf } from "../cleaning/world.ts";
+import { startCold } from "./cold-world.ts";
+import type { ColdWorld } from "./cold-world.ts";
 
 const withKey = (world: ColdWorld, key: string): string[] =>
   world.expected.filter((line) => line.includes(`:${key}=`));

@@ -1,10 +1,10 @@
 /** One node with evicted records, and a count of what it reads from the bucket. */
-import type { LogSettings } from "../../../../src/common/api/log-description.js";
-import { present } from "../../../../src/common/assert.js";
-import { isEvicted } from "../../../../src/storage/commit-log/segment.js";
-import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { diskOf } from "../cleaning/world.js";
-import { startWithBucket } from "./world.js";
+import type { LogSettings } from "../../../../src/common/api/log-description.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { isEvicted } from "../../../../src/storage/commit-log/segment.ts";
+import type { BucketClusterOptions } from "../../../support/bucket-cluster.ts";
+import { diskOf } from "../cleaning/world.ts";
+import { startWithBucket } from "./world.ts";
 
 export type ColdWorld = Awaited<ReturnType<typeof startCold>>;
 

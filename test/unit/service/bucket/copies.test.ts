@@ -4,12 +4,12 @@
  */
 import { expect, test } from "vitest";
 
-import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
-import { isForked } from "../../../../src/storage/bucket/bucket-state.js";
-import { startSource } from "../../restore/bucket/source.js";
-import type { Source } from "../../restore/bucket/source.js";
-import { codesOf, copyDirectory, restart, runTask } from "./operator.js";
-import { startWithBucket } from "./world.js";
+import { checkBucket } from "../../../../src/restore/bucket/check-bucket.ts";
+import { isForked } from "../../../../src/storage/bucket/bucket-state.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import type { Source } from "../../restore/bucket/source.ts";
+import { codesOf, copyDirectory, restart, runTask } from "./operator.ts";
+import { startWithBucket } from "./world.ts";
 
 const noBackup = { nodes: 1, options: { backupKeepMs: 0 }, bucketLimits: { markerMs: 1000 } };
 /** Only an operator makes the leader look again. */

@@ -1,14 +1,14 @@
 /** An item that keeps failing holds up no independent one. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { RoundRobin } from "../../../../src/service/bucket/round-robin.js";
-import { Eraser } from "../../../../src/service/cleaning/eraser.js";
-import { BucketError, KeptObjects } from "../../../../src/storage/bucket/bucket.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SimulatedBucket } from "../../../../src/testing/bucket/simulated-bucket.js";
-import { codesOf, runTask } from "./operator.js";
-import { startWithBucket } from "./world.js";
+import { present } from "../../../../src/common/assert.ts";
+import { RoundRobin } from "../../../../src/service/bucket/round-robin.ts";
+import { Eraser } from "../../../../src/service/cleaning/eraser.ts";
+import { BucketError, KeptObjects } from "../../../../src/storage/bucket/bucket.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { SimulatedBucket } from "../../../../src/testing/bucket/simulated-bucket.ts";
+import { codesOf, runTask } from "./operator.ts";
+import { startWithBucket } from "./world.ts";
 
 const noBackup = { nodes: 1, options: { backupKeepMs: 0 }, bucketLimits: { retiredMs: 1000 } };
 const erasable = { keys: true, tombstoneMs: 0 };

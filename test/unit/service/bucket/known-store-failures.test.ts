@@ -1,12 +1,12 @@
 /** What has gone wrong with object storage in other systems. Each test names its report. */
 import { expect, test } from "vitest";
 
-import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
-import { present } from "../../../../src/common/assert.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { startSource } from "../../restore/bucket/source.js";
-import { coreOf } from "../cleaning/world.js";
-import { dayMs, startWithBucket } from "./world.js";
+import { checkBucket } from "../../../../src/restore/bucket/check-bucket.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import { coreOf } from "../cleaning/world.ts";
+import { dayMs, startWithBucket } from "./world.ts";
 
 const local = { localBytes: 1 };
 const shortRaftLog = { raftLogFileBytes: 16_384, checkpointBytes: 8192, raftLogKeepBytes: 0 };

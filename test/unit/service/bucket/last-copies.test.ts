@@ -1,18 +1,18 @@
 /** The backup keeps the last copy of live records, and no version that nobody needs. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { checkBucket } from "../../../../src/restore/bucket/check-bucket.js";
-import { isInterimVersion } from "../../../../src/service/bucket/versions.js";
-import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
-import { segmentObjectName, segmentOfObject } from "../../../../src/storage/bucket/objects.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { startSource } from "../../restore/bucket/source.js";
-import { quickDisk } from "../../storage/simulated.js";
-import { restart, runTask } from "./operator.js";
+import { present } from "../../../../src/common/assert.ts";
+import { checkBucket } from "../../../../src/restore/bucket/check-bucket.ts";
+import { isInterimVersion } from "../../../../src/service/bucket/versions.ts";
+import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.ts";
+import { segmentObjectName, segmentOfObject } from "../../../../src/storage/bucket/objects.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import { quickDisk } from "../../storage/simulated.ts";
+import { restart, runTask } from "./operator.ts";
 
 const offloaded = { localBytes: 1, keys: true, tombstoneMs: 0 };
 const brief = { options: { backupKeepMs: 8000 }, bucketLimits: { baseMs: 3000 } };

@@ -1,14 +1,14 @@
 /** How a leader finds damage in its bucket, repairs it, and says what it can't repair. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { bucketLimits } from "../../../../src/service/bucket/limits.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
-import { startSource } from "../../restore/bucket/source.js";
-import type { Source } from "../../restore/bucket/source.js";
-import { codesOf, restart, runTask } from "./operator.js";
-import { dayMs, startWithBucket } from "./world.js";
+import { present } from "../../../../src/common/assert.ts";
+import { bucketLimits } from "../../../../src/service/bucket/limits.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import type { Source } from "../../restore/bucket/source.ts";
+import { codesOf, restart, runTask } from "./operator.ts";
+import { dayMs, startWithBucket } from "./world.ts";
 
 const quick = { sweepMs: 5000, readBackPauseMs: 10 };
 

@@ -1,11 +1,11 @@
 /** Uploads, evictions and deletions of segments, with a simulated bucket. */
 import { describe, expect, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { sleep } from "../../../../src/common/clock.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { coreOf, diskOf } from "../cleaning/world.js";
-import { startWithBucket } from "./world.js";
+import { present } from "../../../../src/common/assert.ts";
+import { sleep } from "../../../../src/common/clock.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { coreOf, diskOf } from "../cleaning/world.ts";
+import { startWithBucket } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof startWithBucket>>;
 const local = { localBytes: 4096 };

@@ -1,12 +1,12 @@
 /** A cluster with a bucket under clock faults, operator mistakes and disk faults. */
 import { describe, expect, test } from "vitest";
 
-import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";
-import { present } from "../../../../src/common/assert.js";
-import { startSource } from "../../restore/bucket/source.js";
-import type { Source } from "../../restore/bucket/source.js";
-import { copyDirectory, recoverNode } from "./operator.js";
-import { dayMs } from "./world.js";
+import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import type { Source } from "../../restore/bucket/source.ts";
+import { copyDirectory, recoverNode } from "./operator.ts";
+import { dayMs } from "./world.ts";
 
 async function textsOf({ cluster }: Pick<Source, "cluster">): Promise<string[]> {
   const texts: string[] = [];

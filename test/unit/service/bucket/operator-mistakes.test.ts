@@ -1,11 +1,11 @@
 /** Copies of a node, wrong options and stops, none of which may cost the backup. */
 import { expect, test } from "vitest";
 
-import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.js";
-import { present } from "../../../../src/common/assert.js";
-import { startSource } from "../../restore/bucket/source.js";
-import { codesOf, copyDirectory, recoverNode, restart, runTask } from "./operator.js";
-import { dayMs, startWithBucket } from "./world.js";
+import { forgetCluster } from "../../../../src/restore/bucket/forget-cluster.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { startSource } from "../../restore/bucket/source.ts";
+import { codesOf, copyDirectory, recoverNode, restart, runTask } from "./operator.ts";
+import { dayMs, startWithBucket } from "./world.ts";
 
 const hourMs = dayMs / 24;
 

@@ -1,9 +1,9 @@
 /** What an operator does with a simulated cluster that has a bucket. */
-import { recover } from "../../../../src/restore/recover.js";
-import { present } from "../../../../src/common/assert.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import type { Source } from "../../restore/bucket/source.js";
+import { recover } from "../../../../src/restore/recover.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { replaceFile } from "../../../../src/storage/disk/disk.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import type { Source } from "../../restore/bucket/source.ts";
 
 type Running = Pick<Source, "cluster" | "core" | "nodes" | "time">;
 

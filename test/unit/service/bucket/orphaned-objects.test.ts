@@ -1,9 +1,9 @@
 /** Uploads of earlier terms that were never recorded, and that another history may need. */
 import { expect, test } from "vitest";
 
-import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
-import { codesOf, copyDirectory, restart, runTask } from "./operator.js";
-import { startWithBucket } from "./world.js";
+import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.ts";
+import { codesOf, copyDirectory, restart, runTask } from "./operator.ts";
+import { startWithBucket } from "./world.ts";
 
 const settings = { localBytes: 1, keys: true, tombstoneMs: 0 };
 const alone = { nodes: 1, bucketLimits: { sweepMs: 1000, retiredMs: 500 } };

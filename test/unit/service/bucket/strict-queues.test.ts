@@ -1,7 +1,7 @@
 /** Queues with strict order, and rewinds, whose records are only in the bucket. */
 import { expect, test } from "vitest";
 
-import { startCold } from "./cold-world.js";
+import { startCold } from "./cold-world.ts";
 
 /** The key `bad` has a dead job and nine blocked ones, each in an evicted segment of its own. */
 async function start(settings = {}) {

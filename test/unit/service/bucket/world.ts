@@ -1,10 +1,10 @@
 /** A log in a simulated cluster that has a bucket. */
-import type { LogSettings } from "../../../../src/common/api/log-description.js";
-import { decodeEntries } from "../../../../src/replica/entry-frame.js";
-import { contentsOf } from "../../../../src/storage/bucket/objects.js";
-import { startBucketCluster } from "../../../support/bucket-cluster.js";
-import type { BucketCluster, BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { start } from "../cleaning/world.js";
+import type { LogSettings } from "../../../../src/common/api/log-description.ts";
+import { decodeEntries } from "../../../../src/replica/entry-frame.ts";
+import { contentsOf } from "../../../../src/storage/bucket/objects.ts";
+import { startBucketCluster } from "../../../support/bucket-cluster.ts";
+import type { BucketCluster, BucketClusterOptions } from "../../../support/bucket-cluster.ts";
+import { start } from "../cleaning/world.ts";
 
 export const dayMs = 86_400_000;
 

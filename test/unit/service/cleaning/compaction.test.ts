@@ -1,10 +1,10 @@
 /** Compaction in a simulated cluster: which records go, when, and that all nodes agree. */
 import { describe, expect, test } from "vitest";
 
-import { encodeRecords, recordAttributes, recordTimeBytes } from "../../../../src/common/record.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { coreOf, diskOf, hourMs, recordOf, start } from "./world.js";
+import { encodeRecords, recordAttributes, recordTimeBytes } from "../../../../src/common/record.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { coreOf, diskOf, hourMs, recordOf, start } from "./world.ts";
 
 const filler = "x".repeat(1000);
 type World = Awaited<ReturnType<typeof start>>;

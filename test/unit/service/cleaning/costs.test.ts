@@ -1,10 +1,10 @@
 /** What compaction and erasure write, and how logs share the leader. */
 import { expect, test, vi } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { explainCleaning } from "../../../../src/service/cleaning/findings.js";
-import type { CleaningTable } from "../../../../src/state-machine/cleaning/table.js";
-import { hourMs, recordOf, start } from "./world.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { explainCleaning } from "../../../../src/service/cleaning/findings.ts";
+import type { CleaningTable } from "../../../../src/state-machine/cleaning/table.ts";
+import { hourMs, recordOf, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 const small = { nodes: 1, options: { segmentBytes: 256 * 1024 } };

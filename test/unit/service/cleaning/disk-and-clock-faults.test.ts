@@ -1,7 +1,7 @@
 /** Compaction and erasure with a full disk, a wrong clock, a node that lags and odd records. */
 import { expect, test, vi } from "vitest";
 
-import { coreOf, hourMs, start } from "./world.js";
+import { coreOf, hourMs, start } from "./world.ts";
 
 const one = { nodes: 1 };
 const filling = (count: number, bytes: number): string[] =>

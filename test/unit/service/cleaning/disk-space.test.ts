@@ -1,11 +1,11 @@
 /** The space that compaction and erasure take, and what happens on a disk that lacks it. */
 import { expect, test } from "vitest";
 
-import { bytesIn } from "../../../../src/storage/commit-log/segment.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { insidesOf } from "../../../../src/testing/insides.js";
-import { coreOf, diskOf, start } from "./world.js";
+import { bytesIn } from "../../../../src/storage/commit-log/segment.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { insidesOf } from "../../../../src/testing/insides.ts";
+import { coreOf, diskOf, start } from "./world.ts";
 
 const segmentBytes = 64 * 1024;
 

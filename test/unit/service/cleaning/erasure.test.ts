@@ -1,10 +1,10 @@
 /** The erasure of keys in a simulated cluster, down to the bytes on every disk. */
 import { describe, expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { coreOf, diskOf, hourMs, recordOf, start } from "./world.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { coreOf, diskOf, hourMs, recordOf, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 const [key, value] = ["ada-lovelace", "secret-value"];

@@ -1,10 +1,10 @@
 /** What findings and metrics say about compaction and erasure. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { boundedReadingOf, readingOf } from "../../../../src/agent/node-metrics.js";
-import { explainCleaning } from "../../../../src/service/cleaning/findings.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { start } from "./world.js";
+import { boundedReadingOf, readingOf } from "../../../../src/agent/node-metrics.ts";
+import { explainCleaning } from "../../../../src/service/cleaning/findings.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { start } from "./world.ts";
 
 const minuteMs = 60_000;
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 
-import { randomInteger } from "../../../../src/common/random.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { KeyOffsets } from "../../../../src/service/cleaning/key-offsets.js";
-import { randomFrom } from "../../storage/simulated.js";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { KeyOffsets } from "../../../../src/service/cleaning/key-offsets.ts";
+import { randomFrom } from "../../storage/simulated.ts";
 
 const recordOf = (key: string): Buffer => encodeRecords([{ key, value: Buffer.from("v") }]);
 

@@ -1,16 +1,16 @@
 /** A log in a simulated cluster, which tests compact and erase through the nodes' services. */
 import { onTestFinished, vi } from "vitest";
 
-import { NodeCore } from "../../../../src/agent/node-core.js";
-import type { LogSettings } from "../../../../src/common/api/log-description.js";
-import type { In, Name } from "../../../../src/common/api/operations.js";
-import { isStub } from "../../../../src/common/api/cleaning/removal.js";
-import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import type { NewContent } from "../../../../src/common/record.js";
-import { everyLog } from "../../../../src/security/log-scope.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { NodeCore } from "../../../../src/agent/node-core.ts";
+import type { LogSettings } from "../../../../src/common/api/log-description.ts";
+import type { In, Name } from "../../../../src/common/api/operations.ts";
+import { isStub } from "../../../../src/common/api/cleaning/removal.ts";
+import { decodeBatch, encodeRecords } from "../../../../src/common/record.ts";
+import type { NewContent } from "../../../../src/common/record.ts";
+import { everyLog } from "../../../../src/security/log-scope.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
 
 export const hourMs = 3_600_000;
 

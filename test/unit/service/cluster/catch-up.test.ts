@@ -1,9 +1,9 @@
 /** What nodes say about their logs while they apply their Raft logs after a crash. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { anybody } from "../calls.js";
+import { boundedReadingOf } from "../../../../src/agent/node-metrics.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { anybody } from "../calls.ts";
 
 const count = 100;
 

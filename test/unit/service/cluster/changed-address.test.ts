@@ -4,10 +4,10 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import type { Replica } from "../../../../src/replica/replica.js";
-import { Cluster } from "../../../../src/service/cluster/cluster.js";
-import { ReplicaNet, until } from "../../replica/replica-net.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { Replica } from "../../../../src/replica/replica.ts";
+import { Cluster } from "../../../../src/service/cluster/cluster.ts";
+import { ReplicaNet, until } from "../../replica/replica-net.ts";
 
 let net: ReplicaNet;
 

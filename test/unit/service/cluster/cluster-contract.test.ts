@@ -4,12 +4,12 @@
  */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import type { Member } from "../../../../src/raft/index.js";
-import type { Cluster } from "../../../../src/service/cluster/cluster.js";
-import { ReplicaNet, until } from "../../replica/replica-net.js";
-import { answering } from "../calls.js";
-import { ClusterWorld, clusterOn, memberOf, newcomerOf } from "../cluster-world.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { Member } from "../../../../src/raft/index.ts";
+import type { Cluster } from "../../../../src/service/cluster/cluster.ts";
+import { ReplicaNet, until } from "../../replica/replica-net.ts";
+import { answering } from "../calls.ts";
+import { ClusterWorld, clusterOn, memberOf, newcomerOf } from "../cluster-world.ts";
 
 /** A cluster of one node, and two nodes that answer but aren't members. */
 interface Tried {

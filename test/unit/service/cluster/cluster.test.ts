@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { settled } from "../../storage/simulated.js";
-import { ClusterWorld, memberOf, newcomerOf } from "../cluster-world.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { settled } from "../../storage/simulated.ts";
+import { ClusterWorld, memberOf, newcomerOf } from "../cluster-world.ts";
 
 const pending = new ProglogError("unsafe-change", "Another change is under way.");
 

@@ -1,8 +1,8 @@
 /** What a recovered cluster says about the nodes of other clusters that call it. */
 import { expect, test } from "vitest";
 
-import { FormerMembers } from "../../../../src/service/cluster/former-members.js";
-import { manualClock } from "../../storage/simulated.js";
+import { FormerMembers } from "../../../../src/service/cluster/former-members.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 const self = { id: "1", name: "n1" };
 

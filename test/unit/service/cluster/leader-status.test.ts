@@ -1,10 +1,10 @@
 /** How many questions the leader gets when many callers ask another server for the status. */
 import { expect, test, vi } from "vitest";
 
-import { LeaderStatus } from "../../../../src/service/cluster/leader-status.js";
-import { statusOf } from "../../client/grpc/fake-cluster.js";
-import { manualClock } from "../../storage/simulated.js";
-import { answering } from "../calls.js";
+import { LeaderStatus } from "../../../../src/service/cluster/leader-status.ts";
+import { statusOf } from "../../client/grpc/fake-cluster.ts";
+import { manualClock } from "../../storage/simulated.ts";
+import { answering } from "../calls.ts";
 
 const view = { rpcAddr: "a:1", term: 1, configurationIndex: 1 };
 

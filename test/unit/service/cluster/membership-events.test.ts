@@ -1,15 +1,15 @@
 /** The membership events that every node reports: what causes one, and what doesn't. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { logEvents } from "../../../../src/agent/membership-log.js";
-import type { MembershipEvent } from "../../../../src/service/api.js";
-import { MembershipHistory } from "../../../../src/service/cluster/membership-history.js";
+import { logEvents } from "../../../../src/agent/membership-log.ts";
+import type { MembershipEvent } from "../../../../src/service/api.ts";
+import { MembershipHistory } from "../../../../src/service/cluster/membership-history.ts";
 import type {
   MembershipView,
   SeenMember,
-} from "../../../../src/service/cluster/membership-history.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import type { TestClusterOptions, TestNode } from "../../../../src/testing/index.js";
+} from "../../../../src/service/cluster/membership-history.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import type { TestClusterOptions, TestNode } from "../../../../src/testing/index.ts";
 
 let open: TestCluster | undefined;
 

@@ -4,16 +4,16 @@
  */
 import { expect, test } from "vitest";
 
-import type { ClusterService } from "../../../../src/service/api.js";
-import { MembershipHistory } from "../../../../src/service/cluster/membership-history.js";
-import type { MembershipView } from "../../../../src/service/cluster/membership-history.js";
+import type { ClusterService } from "../../../../src/service/api.ts";
+import { MembershipHistory } from "../../../../src/service/cluster/membership-history.ts";
+import type { MembershipView } from "../../../../src/service/cluster/membership-history.ts";
 import {
   MembershipWatch,
   nodeView,
   remoteView,
-} from "../../../../src/service/cluster/membership-watch.js";
-import { manualClock, settled } from "../../storage/simulated.js";
-import { ClusterWorld, memberOf } from "../cluster-world.js";
+} from "../../../../src/service/cluster/membership-watch.ts";
+import { manualClock, settled } from "../../storage/simulated.ts";
+import { ClusterWorld, memberOf } from "../cluster-world.ts";
 
 const lookMs = 1000;
 

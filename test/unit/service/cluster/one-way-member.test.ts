@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 
-import { TestCluster } from "../../../../src/testing/index.js";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test("a voter that can send but not receive isn't alive", async () => {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });

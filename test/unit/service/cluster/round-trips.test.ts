@@ -4,10 +4,10 @@
  */
 import { expect, test } from "vitest";
 
-import type { AppendEntriesRequest, Entry, Message } from "../../../../src/raft/message.js";
-import type { Transport } from "../../../../src/replica/transport.js";
-import { RoundTrips } from "../../../../src/service/cluster/round-trips.js";
-import { manualClock } from "../../storage/simulated.js";
+import type { AppendEntriesRequest, Entry, Message } from "../../../../src/raft/message.ts";
+import type { Transport } from "../../../../src/replica/transport.ts";
+import { RoundTrips } from "../../../../src/service/cluster/round-trips.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 /** A leader's transport to n2, with a clock that the test moves. */
 function world() {

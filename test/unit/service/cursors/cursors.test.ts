@@ -1,19 +1,19 @@
 /** Cursors and claims over real replicas, and a pipe from one log to another. */
 import { afterEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import type { ReplicaOptions } from "../../../../src/replica/options.js";
-import type { Replica } from "../../../../src/replica/replica.js";
-import type { CursorRequest } from "../../../../src/service/api.js";
-import { Cursors, claimMs } from "../../../../src/service/cursors/cursors.js";
-import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
-import type { PeerCalls } from "../../../../src/service/peer-calls.js";
-import { ReplicaNet, append, until } from "../../replica/replica-net.js";
-import { manualClock, settled } from "../../storage/simulated.js";
-import type { ManualClock } from "../../storage/simulated.js";
-import { anybody, servicesOf } from "../calls.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import type { ReplicaOptions } from "../../../../src/replica/options.ts";
+import type { Replica } from "../../../../src/replica/replica.ts";
+import type { CursorRequest } from "../../../../src/service/api.ts";
+import { Cursors, claimMs } from "../../../../src/service/cursors/cursors.ts";
+import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.ts";
+import type { PeerCalls } from "../../../../src/service/peer-calls.ts";
+import { ReplicaNet, append, until } from "../../replica/replica-net.ts";
+import { manualClock, settled } from "../../storage/simulated.ts";
+import type { ManualClock } from "../../storage/simulated.ts";
+import { anybody, servicesOf } from "../calls.ts";
 
 let net: ReplicaNet;
 const open: Cursors[] = [];

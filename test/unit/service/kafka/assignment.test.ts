@@ -1,7 +1,7 @@
 /** Reading the assignments that Kafka's clients have written. */
 import { expect, test } from "vitest";
 
-import { assignedIn } from "../../../../src/service/kafka/assignment.js";
+import { assignedIn } from "../../../../src/service/kafka/assignment.ts";
 
 const first = "000161" + "00000002" + "0000000300000001";
 const bytes = Buffer.from(`0001` + `00000002${first}000162` + "00000000" + "ffffffff", "hex");

@@ -4,12 +4,12 @@
  */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { GaplessAppends } from "../../../../src/service/kafka/gapless-appends.js";
-import { gaplessFault } from "../../../../src/service/records/producer.js";
-import { epochSequences, wrapSequence } from "../../../../src/state-machine/kafka/sequences.js";
-import { refusedWith } from "../../../support/refused.js";
-import { lost, place, recordsOf, scriptedLeader } from "../records/guards/scripted-leader.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { GaplessAppends } from "../../../../src/service/kafka/gapless-appends.ts";
+import { gaplessFault } from "../../../../src/service/records/producer.ts";
+import { epochSequences, wrapSequence } from "../../../../src/state-machine/kafka/sequences.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { lost, place, recordsOf, scriptedLeader } from "../records/guards/scripted-leader.ts";
 
 /** The sequences 10 and 11 are at the offsets 3 and 4, and 14 and 15 at 8 and 9. */
 function start(excuse = {}) {

@@ -1,15 +1,15 @@
 /** Topics and Kafka's producers, over three real replicas. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import { LogScope } from "../../../../src/security/log-scope.js";
-import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
-import { stampOf, Topics } from "../../../../src/service/kafka/topics.js";
-import type { PeerCalls } from "../../../../src/service/peer-calls.js";
-import { gaplessFault, gaplessProducer } from "../../../../src/service/records/producer.js";
-import { ReplicaNet, until } from "../../replica/replica-net.js";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import { LogScope } from "../../../../src/security/log-scope.ts";
+import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.ts";
+import { stampOf, Topics } from "../../../../src/service/kafka/topics.ts";
+import type { PeerCalls } from "../../../../src/service/peer-calls.ts";
+import { gaplessFault, gaplessProducer } from "../../../../src/service/records/producer.ts";
+import { ReplicaNet, until } from "../../replica/replica-net.ts";
 
 const retention = { retentionBytes: 0, retentionMs: 7 * 86_400_000 };
 const config = { "cleanup.policy": "compact" };

@@ -1,10 +1,10 @@
 /** The leader knows which keys are in flight, without reading a large append in one turn. */
 import { expect, test, vi } from "vitest";
 
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { InFlightKeys } from "../../../../src/service/keys/in-flight-keys.js";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { InFlightKeys } from "../../../../src/service/keys/in-flight-keys.ts";
 
 function recordsOf(from: number, count: number): Buffer {
   const value = Buffer.alloc(0);

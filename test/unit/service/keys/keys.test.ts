@@ -4,22 +4,22 @@
  */
 import { afterEach, expect, test, vi } from "vitest";
 
-import type { KeyCondition } from "../../../../src/common/api/keys/keys.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import type { AppendDone } from "../../../../src/replica/proposals.js";
+import type { KeyCondition } from "../../../../src/common/api/keys/keys.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock, systemRandom } from "../../../../src/common/system.ts";
+import type { AppendDone } from "../../../../src/replica/proposals.ts";
 import type {
   AppendReceipt,
   CommittedAppend,
   LogService,
   ProduceOptions,
-} from "../../../../src/service/api.js";
-import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
-import type { PeerCalls } from "../../../../src/service/peer-calls.js";
-import { KeyGuard } from "../../../../src/service/keys/guard.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { ReplicaNet, until } from "../../replica/replica-net.js";
+} from "../../../../src/service/api.ts";
+import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.ts";
+import type { PeerCalls } from "../../../../src/service/peer-calls.ts";
+import { KeyGuard } from "../../../../src/service/keys/guard.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { ReplicaNet, until } from "../../replica/replica-net.ts";
 
 let net: ReplicaNet;
 /** Damage that was reported. */

@@ -1,12 +1,12 @@
 /** Reading by key: the stream has every matching record once, however it is cut into reads. */
 import { describe, expect, test } from "vitest";
 
-import type { KeyMatch } from "../../../../src/common/api/keys/keys.js";
-import { matcherOf } from "../../../../src/common/api/keys/record-match.js";
-import { holeOf } from "../../../../src/common/holes.js";
-import { cutOut, decodeBatch, encodeRecords, rawKeyOf } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { MatchReader } from "../../../../src/service/keys/match-reader.js";
+import type { KeyMatch } from "../../../../src/common/api/keys/keys.ts";
+import { matcherOf } from "../../../../src/common/api/keys/record-match.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { cutOut, decodeBatch, encodeRecords, rawKeyOf } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { MatchReader } from "../../../../src/service/keys/match-reader.ts";
 
 const batchCount = 10;
 const endOffset = 1000;

@@ -1,13 +1,13 @@
 /** Pages of keys and of a history in simulated clusters: erased, trimmed, evicted, damaged records. */
 import { describe, expect, test } from "vitest";
 
-import type { RecordPage } from "../../../../src/common/api/keys/pages.js";
-import { present } from "../../../../src/common/assert.js";
-import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { TestNode } from "../../../../src/testing/index.js";
-import { startCold } from "../bucket/cold-world.js";
-import { coreOf, diskOf, start } from "../cleaning/world.js";
+import type { RecordPage } from "../../../../src/common/api/keys/pages.ts";
+import { present } from "../../../../src/common/assert.ts";
+import type { ReplicatedLog } from "../../../../src/service/records/replicated-log.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import type { TestNode } from "../../../../src/testing/index.ts";
+import { startCold } from "../bucket/cold-world.ts";
+import { coreOf, diskOf, start } from "../cleaning/world.ts";
 
 type World = Pick<Awaited<ReturnType<typeof start>>, "cluster" | "id" | "run">;
 

@@ -1,16 +1,16 @@
 /** Pages of keys and of a key's history, on a real index: order, limits, costs and rewrites. */
 import { describe, expect, test, vi } from "vitest";
 
-import type { RecordPage } from "../../../../src/common/api/keys/pages.js";
-import { present } from "../../../../src/common/assert.js";
-import { randomInteger } from "../../../../src/common/random.js";
-import type { Random } from "../../../../src/common/random.js";
-import * as keyRows from "../../../../src/storage/keys/key-rows.js";
-import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.js";
-import type { KeyWidth } from "../../../../src/storage/keys/key-width.js";
-import { stride } from "../../../support/sample.js";
-import { randomFrom } from "../../storage/simulated.js";
-import { startPagedLog } from "../records/paged-log.js";
+import type { RecordPage } from "../../../../src/common/api/keys/pages.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { randomInteger } from "../../../../src/common/random.ts";
+import type { Random } from "../../../../src/common/random.ts";
+import * as keyRows from "../../../../src/storage/keys/key-rows.ts";
+import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.ts";
+import type { KeyWidth } from "../../../../src/storage/keys/key-width.ts";
+import { stride } from "../../../support/sample.ts";
+import { randomFrom } from "../../storage/simulated.ts";
+import { startPagedLog } from "../records/paged-log.ts";
 
 type World = Awaited<ReturnType<typeof startPagedLog>>;
 

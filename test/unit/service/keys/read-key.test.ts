@@ -1,7 +1,7 @@
 /** The answer to `readKey`, if its stream ends early. */
 import { expect, test } from "vitest";
 
-import { readKey } from "../../../../src/service/keys/read.js";
+import { readKey } from "../../../../src/service/keys/read.ts";
 
 test("an aborted read doesn't pass for a key without records", async () => {
   const stop = new AbortController();

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
-import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
-import { hasSoundDeltas } from "../../../../src/common/api/gapped-batch.js";
-import { startNode } from "../../../../src/index.js";
-import type { ConsumeOptions, EmbeddedNode } from "../../../../src/index.js";
+import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.ts";
+import { hasSoundDeltas } from "../../../../src/common/api/gapped-batch.ts";
+import { startNode } from "../../../../src/index.ts";
+import type { ConsumeOptions, EmbeddedNode } from "../../../../src/index.ts";
 
 const [batchCount, batchSize] = [4, 1500];
 /** Runs of one and of two matches. */

@@ -1,15 +1,15 @@
 /** Reads by key through a real index: after a trim, and in the largest batches. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { KeyMatch } from "../../../../src/common/api/keys/keys.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import { cutOut, encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { MatchReader } from "../../../../src/service/keys/match-reader.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { sharedParts } from "../../storage/keys/index-parts.js";
-import { quickDisk } from "../../storage/simulated.js";
+import type { KeyMatch } from "../../../../src/common/api/keys/keys.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import { cutOut, encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { MatchReader } from "../../../../src/service/keys/match-reader.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { sharedParts } from "../../storage/keys/index-parts.ts";
+import { quickDisk } from "../../storage/simulated.ts";
 
 const value = Buffer.alloc(0);
 

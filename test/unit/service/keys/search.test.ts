@@ -2,13 +2,13 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { spansIn } from "../../../../src/common/api/keys/record-match.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { NewContent, RecordBatch } from "../../../../src/common/record.js";
-import { finish, WorkBudget } from "../../../../src/common/work-budget.js";
-import type { LogService, StreamRequest } from "../../../../src/service/api.js";
-import { progressTo } from "../../../../src/service/keys/match-reader.js";
-import { searchPage } from "../../../../src/service/keys/search.js";
+import { spansIn } from "../../../../src/common/api/keys/record-match.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { NewContent, RecordBatch } from "../../../../src/common/record.ts";
+import { finish, WorkBudget } from "../../../../src/common/work-budget.ts";
+import type { LogService, StreamRequest } from "../../../../src/service/api.ts";
+import { progressTo } from "../../../../src/service/keys/match-reader.ts";
+import { searchPage } from "../../../../src/service/keys/search.ts";
 
 function ordinalsOf(contents: readonly NewContent[], match: Parameters<typeof spansIn>[1]) {
   return finish(spansIn(encodeRecords(contents), match)).flatMap(({ ordinal, count }) =>

@@ -1,22 +1,22 @@
 /** Reads by shard: which records a consumer gets, and which reads the consumers share. */
 import { expect, test } from "vitest";
 
-import { shardOf } from "../../../../src/common/api/cursors/shares.js";
-import type { Shards } from "../../../../src/common/api/keys/keys.js";
-import { holeOf } from "../../../../src/common/holes.js";
+import { shardOf } from "../../../../src/common/api/cursors/shares.ts";
+import type { Shards } from "../../../../src/common/api/keys/keys.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
 import {
   decodeBatch,
   decodeRecord,
   encodeRecords,
   recordAttributes,
-} from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { finish } from "../../../../src/common/work-budget.js";
-import type { Lane } from "../../../../src/common/work-budget.js";
-import { ShardChunks } from "../../../../src/service/keys/shard-chunks.js";
-import { ofShards, shardAt } from "../../../../src/service/keys/shard-filter.js";
-import { ShardReader } from "../../../../src/service/keys/shard-reader.js";
-import { ManualClock } from "../../client/manual-clock.js";
+} from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { finish } from "../../../../src/common/work-budget.ts";
+import type { Lane } from "../../../../src/common/work-budget.ts";
+import { ShardChunks } from "../../../../src/service/keys/shard-chunks.ts";
+import { ofShards, shardAt } from "../../../../src/service/keys/shard-filter.ts";
+import { ShardReader } from "../../../../src/service/keys/shard-reader.ts";
+import { ManualClock } from "../../client/manual-clock.ts";
 
 const lane: Lane = {
   take: () => undefined,

@@ -1,16 +1,16 @@
 /** Followers of keys that share one stream of a log, with a clock that the test controls. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { endOffsetOf } from "../../../../src/common/api/gapped-batch.js";
-import type { KeyMatch } from "../../../../src/common/api/keys/keys.js";
-import { matcherOf } from "../../../../src/common/api/keys/record-match.js";
-import { rawKeyOf, offsetOf } from "../../../../src/common/record.js";
-import { batchesOf, Tails } from "../../../../src/service/records/tails.js";
-import type { Delivery } from "../../../../src/service/records/tails.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { HolesInLog } from "../../../support/holes-in-log.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { ManualClock, turns } from "../../client/manual-clock.js";
+import { endOffsetOf } from "../../../../src/common/api/gapped-batch.ts";
+import type { KeyMatch } from "../../../../src/common/api/keys/keys.ts";
+import { matcherOf } from "../../../../src/common/api/keys/record-match.ts";
+import { rawKeyOf, offsetOf } from "../../../../src/common/record.ts";
+import { batchesOf, Tails } from "../../../../src/service/records/tails.ts";
+import type { Delivery } from "../../../../src/service/records/tails.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { HolesInLog } from "../../../support/holes-in-log.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { ManualClock, turns } from "../../client/manual-clock.ts";
 
 class Reader {
   readonly offsets: number[] = [];

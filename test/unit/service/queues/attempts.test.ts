@@ -7,8 +7,8 @@ import {
   expiry,
   mayLease,
   risksOf,
-} from "../../../../src/service/queues/attempts.js";
-import type { Lease } from "../../../../src/service/queues/leases.js";
+} from "../../../../src/service/queues/attempts.ts";
+import type { Lease } from "../../../../src/service/queues/leases.ts";
 
 const usual = {
   settings: { attempts: 3, backoffMs: 100, backoffMsMax: 150 },

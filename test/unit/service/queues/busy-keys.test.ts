@@ -4,9 +4,9 @@ import { crc32 } from "node:zlib";
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 
-import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.js";
-import type { Job } from "./world.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { hashOf, keyIdOf } from "../../../../src/service/queues/job-keys.ts";
+import type { Job } from "./world.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 const many = (count: number, job: Job): Job[] => Array<Job>(count).fill(job);
 const slow = { backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs };

@@ -1,9 +1,9 @@
 /** Queues and retention with wrong clocks, slow disks, old leases and workers that are cut off. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { sleep } from "../../../../src/common/clock.js";
-import { JobReader } from "../../../../src/service/queues/job-reader.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { sleep } from "../../../../src/common/clock.ts";
+import { JobReader } from "../../../../src/service/queues/job-reader.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 describe("a wrong clock", () => {
   test.each([

@@ -1,9 +1,9 @@
 /** A queue says when its counts aren't final, because it is still looking for delayed jobs. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { queueLines, statusLines } from "../../../../src/cli/proglog/queues/lines.js";
-import { Backlog } from "../../../../src/service/queues/backlog.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { queueLines, statusLines } from "../../../../src/cli/proglog/queues/lines.ts";
+import { Backlog } from "../../../../src/service/queues/backlog.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test("counts are marked for as long as the search for delayed jobs takes", async () => {
   const cluster = await TestCluster.start({ nodes: 1, seed: 1 });

@@ -1,8 +1,8 @@
 /** Jobs that crash the process of their worker, with or without the leader. */
 import { expect, test, vi } from "vitest";
 
-import { crashError, expiryError } from "../../../../src/service/queues/crashes.js";
-import { named, start } from "./world.js";
+import { crashError, expiryError } from "../../../../src/service/queues/crashes.ts";
+import { named, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 

@@ -1,11 +1,11 @@
 /** The events of a queue with limited permissions or a wrong clock. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { LogScope } from "../../../../src/security/log-scope.js";
-import { withoutRefusal } from "../../../../src/wire/call-errors.js";
-import { hourMs, named, start } from "./world.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { LogScope } from "../../../../src/security/log-scope.ts";
+import { withoutRefusal } from "../../../../src/wire/call-errors.ts";
+import { hourMs, named, start } from "./world.ts";
 
 async function withJob(nodes = 1) {
   const world = await start({}, nodes);

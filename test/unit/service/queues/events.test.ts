@@ -1,10 +1,10 @@
 /** The events of a queue, as the leader's service and the state machine make them. */
 import { expect, test, vi } from "vitest";
 
-import type { JobEvent } from "../../../../src/common/api/queues/job-events.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { RetryAfter } from "../../../../src/index.js";
-import { named, start } from "./world.js";
+import type { JobEvent } from "../../../../src/common/api/queues/job-events.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { RetryAfter } from "../../../../src/index.ts";
+import { named, start } from "./world.ts";
 
 async function withEvents(settings: Parameters<typeof start>[0] = {}, nodes = 1) {
   const world = await start(settings, nodes);

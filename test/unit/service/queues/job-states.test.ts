@@ -1,9 +1,9 @@
 /** Looking jobs up, cancelling them, limits for all workers, and keeping a key's newest job. */
 import { describe, expect, test } from "vitest";
 
-import type * as api from "../../../../src/common/api/queues/queues.js";
-import type { Job } from "./world.js";
-import { delayed, hourMs, named, start as startWorld } from "./world.js";
+import type * as api from "../../../../src/common/api/queues/queues.ts";
+import type { Job } from "./world.ts";
+import { delayed, hourMs, named, start as startWorld } from "./world.ts";
 
 const many = (count: number, job: Job): Job[] => Array<Job>(count).fill(job);
 

@@ -1,7 +1,7 @@
 /** A limit on starts holds up no more than it must, and a cancelled job hears of it soon. */
 import { expect, test } from "vitest";
 
-import { TestCluster } from "../../../../src/testing/index.js";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 test("elections that are closer together than the period don't use up the starts", async () => {
   await TestCluster.run({ seed: 1 }, async (cluster) => {

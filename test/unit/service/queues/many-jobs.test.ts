@@ -4,9 +4,9 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test, vi } from "vitest";
 
-import { ReadyJobs } from "../../../../src/service/queues/ready-jobs.js";
-import { JobPages } from "../../../../src/state-machine/queues/job-pages.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { ReadyJobs } from "../../../../src/service/queues/ready-jobs.ts";
+import { JobPages } from "../../../../src/state-machine/queues/job-pages.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 async function startWithKeys() {
   const world = await start();

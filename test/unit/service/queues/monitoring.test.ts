@@ -1,11 +1,11 @@
 /** What metrics and findings say about work queues. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { explainStalled } from "../../../../src/service/explain/reader-findings.js";
-import { Queues } from "../../../../src/service/queues/queues.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import { boundedReadingOf } from "../../../../src/agent/node-metrics.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { explainStalled } from "../../../../src/service/explain/reader-findings.ts";
+import { Queues } from "../../../../src/service/queues/queues.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 const named = { log: "default", name: "q" };
 

@@ -1,10 +1,10 @@
 /** Priorities, and the retries of single jobs, as the leader gives them out. */
 import { expect, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { Progress } from "../../../../src/service/queues/progress.js";
-import type { Job } from "./world.js";
-import { named, start } from "./world.js";
+import { present } from "../../../../src/common/assert.ts";
+import { Progress } from "../../../../src/service/queues/progress.ts";
+import type { Job } from "./world.ts";
+import { named, start } from "./world.ts";
 
 const job = (priority: string, key: string | null = null, more = {}): Job => [
   key,

@@ -1,9 +1,9 @@
 /** The rules of work queues, as the leader's service applies them, in virtual time. */
 import { describe, expect, test } from "vitest";
 
-import type * as api from "../../../../src/common/api/queues/queues.js";
-import type { Job } from "./world.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import type * as api from "../../../../src/common/api/queues/queues.ts";
+import type { Job } from "./world.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 describe("order", () => {
   test("a key has one job at a time, and jobs without a key have no order", async () => {

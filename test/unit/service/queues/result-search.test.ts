@@ -1,9 +1,9 @@
 /** The leader's search for the result of a job. */
 import { expect, test } from "vitest";
 
-import type { ResultRequest } from "../../../../src/common/api/queues/job-results.js";
-import { ResultSearch } from "../../../../src/service/queues/result-search.js";
-import { named, start } from "./world.js";
+import type { ResultRequest } from "../../../../src/common/api/queues/job-results.ts";
+import { ResultSearch } from "../../../../src/service/queues/result-search.ts";
+import { named, start } from "./world.ts";
 
 /** @param stepMs How much time each look at the clock takes. */
 async function withResults(results: readonly (readonly [key: string, name: string])[], stepMs = 0) {

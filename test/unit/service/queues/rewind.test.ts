@@ -1,8 +1,8 @@
 /** Rewinds of queues, and what becomes of the jobs and the leases from before them. */
 import { expect, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 

@@ -1,9 +1,9 @@
 /** Queues with strict order, through the leader's service. */
 import { expect, test, vi } from "vitest";
 
-import { JobReader } from "../../../../src/service/queues/job-reader.js";
-import { firstHeld } from "../../../../src/service/queues/dead-jobs.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { JobReader } from "../../../../src/service/queues/job-reader.ts";
+import { firstHeld } from "../../../../src/service/queues/dead-jobs.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 

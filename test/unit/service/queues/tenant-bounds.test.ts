@@ -1,9 +1,9 @@
 /** Tenants at the bounds of memory and of the queue table, and what the status says there. */
 import { expect, test, vi } from "vitest";
 
-import { JobReader } from "../../../../src/service/queues/job-reader.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { JobReader } from "../../../../src/service/queues/job-reader.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 const base = { backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs };
 const fair = { ...base, tenantSeparator: "/" };

@@ -1,8 +1,8 @@
 /** Tenants while jobs end, settings change and records vanish, and changes to one tenant's jobs. */
 import { expect, test } from "vitest";
 
-import { hasKey } from "../../../../src/service/queues/job-search.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { hasKey } from "../../../../src/service/queues/job-search.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 const fair = { backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs, tenantSeparator: "/" };
 const jobsOf = (tenant: string, count: number): string[] =>

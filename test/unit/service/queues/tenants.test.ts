@@ -2,10 +2,10 @@
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 
-import { JobReader } from "../../../../src/service/queues/job-reader.js";
-import { tenantOf } from "../../../../src/service/queues/tenant-ids.js";
-import type { Job } from "./world.js";
-import { delayed, hourMs, named, start } from "./world.js";
+import { JobReader } from "../../../../src/service/queues/job-reader.ts";
+import { tenantOf } from "../../../../src/service/queues/tenant-ids.ts";
+import type { Job } from "./world.ts";
+import { delayed, hourMs, named, start } from "./world.ts";
 
 const fair = { backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs, tenantSeparator: "/" };
 const jobsOf = (tenant: string, count: number): string[] =>

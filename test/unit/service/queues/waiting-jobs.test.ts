@@ -1,7 +1,7 @@
 /** A job that must run alone, beside jobs that wait for other jobs. */
 import { expect, test } from "vitest";
 
-import { named, start } from "./world.js";
+import { named, start } from "./world.ts";
 
 const children = { ...named, name: "children" };
 

@@ -1,12 +1,12 @@
 /** A queue in a simulated cluster, which tests use through the leader's service. */
 import { expect, onTestFinished } from "vitest";
 
-import type { NodeCore } from "../../../../src/agent/node-core.js";
-import type * as api from "../../../../src/common/api/queues/queues.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { Queues } from "../../../../src/service/queues/queues.js";
-import { TestCluster } from "../../../../src/testing/index.js";
+import type { NodeCore } from "../../../../src/agent/node-core.ts";
+import type * as api from "../../../../src/common/api/queues/queues.ts";
+import type { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { Queues } from "../../../../src/service/queues/queues.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
 
 export const named = { log: "mails", name: "senders" };
 export const hourMs = 3_600_000;

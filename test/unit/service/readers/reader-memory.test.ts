@@ -1,9 +1,9 @@
 /** Readers share a limited amount of memory. */
 import { expect, test } from "vitest";
 
-import type { ReadOptions } from "../../../../src/service/api.js";
-import { ReaderMemory } from "../../../../src/service/readers/reader-memory.js";
-import { manualClock, settled } from "../../storage/simulated.js";
+import type { ReadOptions } from "../../../../src/service/api.ts";
+import { ReaderMemory } from "../../../../src/service/readers/reader-memory.ts";
+import { manualClock, settled } from "../../storage/simulated.ts";
 
 const mebibyte = 2 ** 20;
 

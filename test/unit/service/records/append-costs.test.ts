@@ -1,7 +1,7 @@
 /** What atomic and conditional appends cost, in syncs and round trips on the simulated clock. */
 import { expect, test } from "vitest";
 
-import { startBucketCluster } from "../../../support/bucket-cluster.js";
+import { startBucketCluster } from "../../../support/bucket-cluster.ts";
 
 /** Everything else takes next to no time. */
 const unitMs = 40;

@@ -1,8 +1,8 @@
 /** Idempotency keys in the situations in which other systems have lost or duplicated records. */
 import { expect, test } from "vitest";
 
-import { producerLimits } from "../../../../src/state-machine/producers.js";
-import { endsOf, range, simulated, textsOf } from "../../client/pipelines/fixture.js";
+import { producerLimits } from "../../../../src/state-machine/producers.ts";
+import { endsOf, range, simulated, textsOf } from "../../client/pipelines/fixture.ts";
 
 async function start(keys = 8) {
   const { cluster, client } = await simulated({

@@ -3,13 +3,13 @@
  */
 import { expect, onTestFinished, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { Appended } from "../../../../src/replica/proposals.js";
-import type { Replica } from "../../../../src/replica/replica.js";
-import { decidedOutcome } from "../../../../src/service/records/outcome.js";
-import { producerLimits } from "../../../../src/state-machine/producers.js";
-import { ReplicaNet, append as appendTexts, until } from "../../replica/replica-net.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { Appended } from "../../../../src/replica/proposals.ts";
+import type { Replica } from "../../../../src/replica/replica.ts";
+import { decidedOutcome } from "../../../../src/service/records/outcome.ts";
+import { producerLimits } from "../../../../src/state-machine/producers.ts";
+import { ReplicaNet, append as appendTexts, until } from "../../replica/replica-net.ts";
 
 const records = encodeRecords([{ value: Buffer.from("x") }]);
 

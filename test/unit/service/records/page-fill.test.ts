@@ -1,11 +1,11 @@
 /** A page has consecutive records: once one doesn't fit, no later one is on it. */
 import { expect, test } from "vitest";
 
-import { finish } from "../../../../src/common/work-budget.js";
-import { holeOf } from "../../../../src/common/holes.js";
-import { encodeRecords, recordHeaderBytes } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { PageFill } from "../../../../src/service/records/page-fill.js";
+import { finish } from "../../../../src/common/work-budget.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { encodeRecords, recordHeaderBytes } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { PageFill } from "../../../../src/service/records/page-fill.ts";
 
 function batchOf(bytes: number, offset: number): RecordBatch {
   const records = encodeRecords([{ value: Buffer.alloc(bytes - recordHeaderBytes) }]);

@@ -3,20 +3,20 @@ import { isUtf8 } from "node:buffer";
 
 import { expect, onTestFinished } from "vitest";
 
-import type { KeyHistoryRequest, KeysRequest } from "../../../../src/common/api/keys/pages.js";
-import { countBefore } from "../../../../src/common/binary-search.js";
-import { erasureTombstone, holeOf } from "../../../../src/common/holes.js";
-import { encodeRecords, recordAttributes } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { historyPage } from "../../../../src/service/keys/history.js";
-import { keysPage } from "../../../../src/service/keys/listing.js";
-import type { PageSource } from "../../../../src/service/keys/pages.js";
-import type { ErasureRow } from "../../../../src/storage/checkpoint/rows.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { wideKeys } from "../../../../src/storage/keys/key-width.js";
-import { sharedParts } from "../../storage/keys/index-parts.js";
-import { manualClock, quickDisk } from "../../storage/simulated.js";
+import type { KeyHistoryRequest, KeysRequest } from "../../../../src/common/api/keys/pages.ts";
+import { countBefore } from "../../../../src/common/binary-search.ts";
+import { erasureTombstone, holeOf } from "../../../../src/common/holes.ts";
+import { encodeRecords, recordAttributes } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { historyPage } from "../../../../src/service/keys/history.ts";
+import { keysPage } from "../../../../src/service/keys/listing.ts";
+import type { PageSource } from "../../../../src/service/keys/pages.ts";
+import type { ErasureRow } from "../../../../src/storage/checkpoint/rows.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { wideKeys } from "../../../../src/storage/keys/key-width.ts";
+import { sharedParts } from "../../storage/keys/index-parts.ts";
+import { manualClock, quickDisk } from "../../storage/simulated.ts";
 
 export interface Row {
   readonly key: Buffer;

@@ -1,9 +1,9 @@
 /** Answers without an entry, while the state that they rest on is about to change. */
 import { expect, test, vi } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { checkpointFile } from "../../../../src/testing/simulated/checkpoints.js";
-import { coreOf, diskOf, recordOf, start } from "../cleaning/world.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { checkpointFile } from "../../../../src/testing/simulated/checkpoints.ts";
+import { coreOf, diskOf, recordOf, start } from "../cleaning/world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 

@@ -1,9 +1,9 @@
 /** How a read swaps its permit for local records for a permit to read from the bucket. */
 import { expect, test } from "vitest";
 
-import { Semaphore } from "../../../../src/common/semaphore.js";
-import { ColdReadPermits } from "../../../../src/service/records/read-permits.js";
-import { manualClock, settled } from "../../storage/simulated.js";
+import { Semaphore } from "../../../../src/common/semaphore.ts";
+import { ColdReadPermits } from "../../../../src/service/records/read-permits.ts";
+import { manualClock, settled } from "../../storage/simulated.ts";
 
 const { signal } = new AbortController();
 

@@ -1,9 +1,9 @@
 /** Duplicate appends and backups of a simulated node whose log has been compacted. */
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { recordWith } from "../../../support/kafka-batches.js";
-import { RecordNode } from "../../kafka/records/record-node.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { recordWith } from "../../../support/kafka-batches.ts";
+import { RecordNode } from "../../kafka/records/record-node.ts";
 
 async function compact(node: RecordNode): Promise<void> {
   await node.run(node.core.logs.put("t", { compact: true }));

@@ -1,24 +1,24 @@
 /** The log as clients use it, over whole replicas: hits, misses and the ends of ranges. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { Replica } from "../../../../src/replica/replica.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { Replica } from "../../../../src/replica/replica.ts";
 import type {
   AppendRequest,
   CommittedAppend,
   RangeStart,
   StreamRequest,
-} from "../../../../src/service/api.js";
-import type { PeerCalls } from "../../../../src/service/peer-calls.js";
-import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
-import { producerLimits } from "../../../../src/state-machine/producers.js";
-import { storeName } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { ReplicaNet, append, until } from "../../replica/replica-net.js";
-import { settled } from "../../storage/simulated.js";
-import { answering } from "../calls.js";
+} from "../../../../src/service/api.ts";
+import type { PeerCalls } from "../../../../src/service/peer-calls.ts";
+import { ReplicatedLog } from "../../../../src/service/records/replicated-log.ts";
+import { producerLimits } from "../../../../src/state-machine/producers.ts";
+import { storeName } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { ReplicaNet, append, until } from "../../replica/replica-net.ts";
+import { settled } from "../../storage/simulated.ts";
+import { answering } from "../calls.ts";
 
 let net: ReplicaNet;
 
@@ -87,7 +87,7 @@ async function failure(promise: Promise<unknown>): Promise<unknown> {
 
 async function valuesOf(log: ReplicatedLog, stream: StreamRequest): Promise<string[]> {
   const found: string[] = [];
-  const { decodeBatch } = await import("../../../../src/common/record.js");
+  const { decodeBatch } = await import("../../../../src/common/record.ts");
   for await (const batch of log.stream(stream)) {
     for (const record of decodeBatch(batch)) found.push(record.value.toString());
   }

@@ -1,15 +1,15 @@
 /** Readers that share the end of a log, with a clock that the test controls. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import type { Steps } from "../../../../src/common/work-budget.js";
-import type { StreamRequest } from "../../../../src/service/api.js";
-import { batchesOf, Round, Tails } from "../../../../src/service/records/tails.js";
-import type { Delivery } from "../../../../src/service/records/tails.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { HolesInLog } from "../../../support/holes-in-log.js";
-import { MemoryLog } from "../../../support/memory-log.js";
-import { ManualClock, turns } from "../../client/manual-clock.js";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import type { Steps } from "../../../../src/common/work-budget.ts";
+import type { StreamRequest } from "../../../../src/service/api.ts";
+import { batchesOf, Round, Tails } from "../../../../src/service/records/tails.ts";
+import type { Delivery } from "../../../../src/service/records/tails.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { HolesInLog } from "../../../support/holes-in-log.ts";
+import { MemoryLog } from "../../../support/memory-log.ts";
+import { ManualClock, turns } from "../../client/manual-clock.ts";
 
 class Reader {
   readonly got: Delivery[] = [];

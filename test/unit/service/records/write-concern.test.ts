@@ -1,15 +1,15 @@
 /** How many disks an append waits for, on whole replicas over an in-memory transport. */
 import { afterEach, expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
-import type { Replica } from "../../../../src/replica/replica.js";
-import type { AppendRequest, WriteConcern } from "../../../../src/service/api.js";
-import type { PeerCalls } from "../../../../src/service/peer-calls.js";
-import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
-import { copiesOf, whenCopied } from "../../../../src/service/records/write-concern.js";
-import { ReplicaNet, until } from "../../replica/replica-net.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { Replica } from "../../../../src/replica/replica.ts";
+import type { AppendRequest, WriteConcern } from "../../../../src/service/api.ts";
+import type { PeerCalls } from "../../../../src/service/peer-calls.ts";
+import { ReplicatedLog } from "../../../../src/service/records/replicated-log.ts";
+import { copiesOf, whenCopied } from "../../../../src/service/records/write-concern.ts";
+import { ReplicaNet, until } from "../../replica/replica-net.ts";
 
 /** Empty in tests that need no replica. */
 let net = new ReplicaNet(0, 1);

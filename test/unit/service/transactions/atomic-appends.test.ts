@@ -1,15 +1,15 @@
 /** Atomic appends in a simulated cluster: conflicts, duplicates and permissions. */
 import { expect, test, vi } from "vitest";
 
-import type { AtomicRequest, RequestPart } from "../../../../src/common/api/transactions/atomic.js";
-import { present } from "../../../../src/common/assert.js";
-import { ProglogError } from "../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { everyLog, LogScope } from "../../../../src/security/log-scope.js";
-import { startBucketCluster } from "../../../support/bucket-cluster.js";
-import type { BucketClusterOptions } from "../../../support/bucket-cluster.js";
-import { refusedWith } from "../../../support/refused.js";
-import { coreOf } from "../cleaning/world.js";
+import type { AtomicRequest, RequestPart } from "../../../../src/common/api/transactions/atomic.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { everyLog, LogScope } from "../../../../src/security/log-scope.ts";
+import { startBucketCluster } from "../../../support/bucket-cluster.ts";
+import type { BucketClusterOptions } from "../../../support/bucket-cluster.ts";
+import { refusedWith } from "../../../support/refused.ts";
+import { coreOf } from "../cleaning/world.ts";
 
 const records = encodeRecords([{ key: "k", value: Buffer.from("v") }]);
 const ifUnchanged = [{ key: "k", lastOffset: null }];

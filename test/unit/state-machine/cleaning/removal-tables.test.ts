@@ -1,12 +1,12 @@
 /** The tables of the bucket and of cleaning: late changes, and when an erasure is done. */
 import { expect, test, vi } from "vitest";
 
-import { BucketTable } from "../../../../src/state-machine/bucket/table.js";
-import type { BucketChange } from "../../../../src/state-machine/bucket/table.js";
-import { CleaningTable } from "../../../../src/state-machine/cleaning/table.js";
-import type { RewriteChange } from "../../../../src/state-machine/cleaning/table.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { BucketTable } from "../../../../src/state-machine/bucket/table.ts";
+import type { BucketChange } from "../../../../src/state-machine/bucket/table.ts";
+import { CleaningTable } from "../../../../src/state-machine/cleaning/table.ts";
+import type { RewriteChange } from "../../../../src/state-machine/cleaning/table.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 
 /** Entry 50 is being applied. Log 2 is compacted, and log 3 is gone. */
 function open(given: Partial<Checkpoint> = {}) {

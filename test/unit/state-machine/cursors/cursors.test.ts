@@ -2,12 +2,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { decodeConditions, encodeAppends } from "../../../../src/state-machine/command.js";
-import type { Append } from "../../../../src/state-machine/command.js";
-import { CursorTable } from "../../../../src/state-machine/cursors/table.js";
-import type { CursorChange } from "../../../../src/state-machine/cursors/table.js";
-import { framePreamble, readHeader } from "../../../../src/storage/frame.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { decodeConditions, encodeAppends } from "../../../../src/state-machine/command.ts";
+import type { Append } from "../../../../src/state-machine/command.ts";
+import { CursorTable } from "../../../../src/state-machine/cursors/table.ts";
+import type { CursorChange } from "../../../../src/state-machine/cursors/table.ts";
+import { framePreamble, readHeader } from "../../../../src/storage/frame.ts";
 
 const ends = new Map([
   [0, 50],

@@ -1,12 +1,12 @@
 /** How the table of cursors divides the shards of a shared cursor, and who may move them. */
 import { expect, test } from "vitest";
 
-import { sharedConsumersMax, shardOf } from "../../../../src/common/api/cursors/shares.js";
-import { present } from "../../../../src/common/assert.js";
-import { isOutdated, offsetsOf, shareOf } from "../../../../src/state-machine/cursors/shares.js";
-import { CursorTable, isUnused } from "../../../../src/state-machine/cursors/table.js";
-import type { CursorChange } from "../../../../src/state-machine/cursors/table.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { sharedConsumersMax, shardOf } from "../../../../src/common/api/cursors/shares.ts";
+import { present } from "../../../../src/common/assert.ts";
+import { isOutdated, offsetsOf, shareOf } from "../../../../src/state-machine/cursors/shares.ts";
+import { CursorTable, isUnused } from "../../../../src/state-machine/cursors/table.ts";
+import type { CursorChange } from "../../../../src/state-machine/cursors/table.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 const cursor = 1;
 

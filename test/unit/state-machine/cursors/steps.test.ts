@@ -1,8 +1,8 @@
 /** When an append may move a cursor, and which fault it gets if it may not. */
 import { expect, test } from "vitest";
 
-import { CursorTable } from "../../../../src/state-machine/cursors/table.js";
-import type { CursorStep } from "../../../../src/state-machine/cursors/table.js";
+import { CursorTable } from "../../../../src/state-machine/cursors/table.ts";
+import type { CursorStep } from "../../../../src/state-machine/cursors/table.ts";
 
 const endOffset = 50;
 

@@ -1,13 +1,13 @@
 /** What topics, consumer groups and their cursors keep, also when a new cluster inherits them. */
 import { expect, test } from "vitest";
 
-import { CursorTable, inheritCursors } from "../../../../src/state-machine/cursors/table.js";
-import type { Commit, CursorChange } from "../../../../src/state-machine/cursors/table.js";
-import { GroupTable, inheritGroups } from "../../../../src/state-machine/kafka/group-table.js";
-import { LogTable } from "../../../../src/state-machine/log-table.js";
-import { inheritQueues } from "../../../../src/state-machine/queues/table.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { CursorRow, GroupMemberRow } from "../../../../src/storage/checkpoint/rows.js";
+import { CursorTable, inheritCursors } from "../../../../src/state-machine/cursors/table.ts";
+import type { Commit, CursorChange } from "../../../../src/state-machine/cursors/table.ts";
+import { GroupTable, inheritGroups } from "../../../../src/state-machine/kafka/group-table.ts";
+import { LogTable } from "../../../../src/state-machine/log-table.ts";
+import { inheritQueues } from "../../../../src/state-machine/queues/table.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { CursorRow, GroupMemberRow } from "../../../../src/storage/checkpoint/rows.ts";
 
 const floors = { epoch: 0, position: 0, queue: 0, lookedMs: 100 };
 const row = {

@@ -1,7 +1,7 @@
 /** What a new leader needs to know of a page of parked jobs. */
 import { expect, test } from "vitest";
 
-import { JobPages } from "../../../../src/state-machine/queues/job-pages.js";
+import { JobPages } from "../../../../src/state-machine/queues/job-pages.ts";
 
 test.each([0, 2 ** 31 - 1, -(2 ** 31)])("finds each level's earliest job with hash %i", (hash) => {
   const jobs = [

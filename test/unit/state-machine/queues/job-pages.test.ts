@@ -1,16 +1,16 @@
 /** The pages of a queue's jobs agree with a plain model, also across checkpoints. */
 import { expect, test } from "vitest";
 
-import { randomInteger } from "../../../../src/common/random.js";
-import { JobPages } from "../../../../src/state-machine/queues/job-pages.js";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { JobPages } from "../../../../src/state-machine/queues/job-pages.ts";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../../src/storage/checkpoint/checkpoint-text.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { JobPage } from "../../../../src/storage/queues/job-page.js";
-import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+} from "../../../../src/storage/checkpoint/checkpoint-text.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { JobPage } from "../../../../src/storage/queues/job-page.ts";
+import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 const span = 700;
 

@@ -4,8 +4,8 @@ import { expect, test, vi } from "vitest";
 import {
   ScheduleTable,
   scheduleBytesMax,
-} from "../../../../src/state-machine/queues/schedule-table.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+} from "../../../../src/state-machine/queues/schedule-table.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 
 const rule = { cron: "* * * * *", timeZone: "UTC" };
 const put = { type: "put", log: 1, name: "b", rule, record: "AAAA", nextMs: 10 } as const;

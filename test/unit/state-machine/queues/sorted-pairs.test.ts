@@ -1,9 +1,9 @@
 /** Sorted pairs agree with a plain list, while their chunks split and vanish. */
 import { expect, test } from "vitest";
 
-import { randomInteger } from "../../../../src/common/random.js";
-import { SortedPairs } from "../../../../src/state-machine/queues/sorted-pairs.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { SortedPairs } from "../../../../src/state-machine/queues/sorted-pairs.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 test.each([1, 30, 2 ** 40])("random pairs of numbers below %i", (span) => {
   const random = new SeededRandom(1);

@@ -1,16 +1,16 @@
 /** What each change does to a job in each state, and what a checkpoint keeps of a queue. */
 import { expect, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
+import { present } from "../../../../src/common/assert.ts";
 import {
   QueueTable,
   queueCountMax,
   workerCountMax,
-} from "../../../../src/state-machine/queues/table.js";
-import type { QueueChange } from "../../../../src/state-machine/queues/table.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
+} from "../../../../src/state-machine/queues/table.ts";
+import type { QueueChange } from "../../../../src/state-machine/queues/table.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.ts";
 
 const settings = {
   attempts: 3,

@@ -1,22 +1,22 @@
 /** Entries that concern several tables, and that a leader's checks can't rule out in advance. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import type { QueueSettings } from "../../../../src/common/api/queues/queues.js";
-import { encodeRecords } from "../../../../src/common/record.js";
+import type { QueueSettings } from "../../../../src/common/api/queues/queues.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
 import {
   encodeAtomic,
   encodeCommand,
   encodeParts,
   encodeSettings,
-} from "../../../../src/state-machine/command.js";
-import type { Append } from "../../../../src/state-machine/command.js";
-import type { LogChanges, LogTrim } from "../../../../src/state-machine/log-table.js";
-import { StateMachine } from "../../../../src/state-machine/state-machine.js";
-import { tableKinds } from "../../../../src/state-machine/table.js";
-import type { ChangeOf, TableName } from "../../../../src/state-machine/table.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { closeAll, open } from "../../storage/commit-log/commit-logs-fixture.js";
-import { encodeFormat, encodeLogChanges } from "../commands.js";
+} from "../../../../src/state-machine/command.ts";
+import type { Append } from "../../../../src/state-machine/command.ts";
+import type { LogChanges, LogTrim } from "../../../../src/state-machine/log-table.ts";
+import { StateMachine } from "../../../../src/state-machine/state-machine.ts";
+import { tableKinds } from "../../../../src/state-machine/table.ts";
+import type { ChangeOf, TableName } from "../../../../src/state-machine/table.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { closeAll, open } from "../../storage/commit-log/commit-logs-fixture.ts";
+import { encodeFormat, encodeLogChanges } from "../commands.ts";
 
 afterEach(closeAll);
 

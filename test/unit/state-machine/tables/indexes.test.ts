@@ -1,9 +1,9 @@
 /** The indexes by which tables find a few rows follow every change. */
 import { expect, test } from "vitest";
 
-import { CursorTable } from "../../../../src/state-machine/cursors/table.js";
-import { ScheduleTable } from "../../../../src/state-machine/queues/schedule-table.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { CursorTable } from "../../../../src/state-machine/cursors/table.ts";
+import { ScheduleTable } from "../../../../src/state-machine/queues/schedule-table.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 
 test("cursors are found by log, by name, and while they are held", () => {
   const table = new CursorTable(emptyCheckpoint, () => 0);

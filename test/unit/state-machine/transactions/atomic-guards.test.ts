@@ -1,13 +1,13 @@
 /** Atomic entries for a log that was just deleted, or from a clock that is behind. */
 import { afterEach, expect, test } from "vitest";
 
-import { formatFor } from "../../../../src/common/formats.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { encodeAtomic, encodeSettings } from "../../../../src/state-machine/command.js";
-import { StateMachine } from "../../../../src/state-machine/state-machine.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { closeAll, open } from "../../storage/commit-log/commit-logs-fixture.js";
-import { encodeFormat, encodeLogChanges, firstPart } from "../commands.js";
+import { formatFor } from "../../../../src/common/formats.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { encodeAtomic, encodeSettings } from "../../../../src/state-machine/command.ts";
+import { StateMachine } from "../../../../src/state-machine/state-machine.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { closeAll, open } from "../../storage/commit-log/commit-logs-fixture.ts";
+import { encodeFormat, encodeLogChanges, firstPart } from "../commands.ts";
 
 afterEach(closeAll);
 

@@ -1,12 +1,12 @@
 /** The cache for evicted segments: what it asks the bucket for, and how its waits end. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { BucketError } from "../../../../src/storage/bucket/bucket.js";
-import { ObjectReads } from "../../../../src/storage/bucket/object-reads.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { manualClock, settled } from "../simulated.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { BucketError } from "../../../../src/storage/bucket/bucket.ts";
+import { ObjectReads } from "../../../../src/storage/bucket/object-reads.ts";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { manualClock, settled } from "../simulated.ts";
 
 const mebibyte = 2 ** 20;
 const chunk = 256 * 1024;

@@ -3,28 +3,28 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { encodeParts } from "../../../../src/state-machine/command.js";
+import { present } from "../../../../src/common/assert.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { encodeParts } from "../../../../src/state-machine/command.ts";
 import {
   withInheritedObjects,
   withoutBucket,
-} from "../../../../src/storage/bucket/bucket-state.js";
-import { BucketError, KeptObjects, removeAll } from "../../../../src/storage/bucket/bucket.js";
-import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.js";
+} from "../../../../src/storage/bucket/bucket-state.ts";
+import { BucketError, KeptObjects, removeAll } from "../../../../src/storage/bucket/bucket.ts";
+import { contentsOf, withChecksum } from "../../../../src/storage/bucket/objects.ts";
 import {
   readSegmentKeys,
   SegmentKeysBuilder,
-} from "../../../../src/storage/bucket/segment-keys.js";
-import type { ReadKeyBytes } from "../../../../src/storage/bucket/segment-keys.js";
-import { buildSegmentObject, decodeIndex } from "../../../../src/storage/bucket/segment-object.js";
-import { newWriterId, originOf, withMark } from "../../../../src/storage/bucket/writers.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { stampSlot } from "../../../../src/storage/frame.js";
-import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+} from "../../../../src/storage/bucket/segment-keys.ts";
+import type { ReadKeyBytes } from "../../../../src/storage/bucket/segment-keys.ts";
+import { buildSegmentObject, decodeIndex } from "../../../../src/storage/bucket/segment-object.ts";
+import { newWriterId, originOf, withMark } from "../../../../src/storage/bucket/writers.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { stampSlot } from "../../../../src/storage/frame.ts";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 const ref = { log: 0, baseOffset: 0, endOffset: 3, bytes: 1, checksum: 0 };
 

@@ -1,9 +1,9 @@
 /** Compares the plan of a restore with a model that goes entry by entry. */
 import { expect, test } from "vitest";
 
-import { baseName, journalName } from "../../../../src/storage/bucket/objects.js";
-import { Inventory, planRestore } from "../../../../src/storage/bucket/restore-plan.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { baseName, journalName } from "../../../../src/storage/bucket/objects.ts";
+import { Inventory, planRestore } from "../../../../src/storage/bucket/restore-plan.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 test("a plan lists the last entry reachable from each complete base, and all missing entries", () => {
   for (let seed = 0; seed < 500; seed += 1) {

@@ -1,15 +1,15 @@
 /** The keys that an object has beside its segment. */
 import { expect, test } from "vitest";
 
-import { holeOf } from "../../../../src/common/holes.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
 import {
   readSegmentKeys,
   SegmentKeysBuilder,
-} from "../../../../src/storage/bucket/segment-keys.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
+} from "../../../../src/storage/bucket/segment-keys.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.ts";
 
 const baseOffset = 2 ** 40;
 

@@ -10,10 +10,10 @@ import {
   checkHolds,
   checkTerm,
   isReplacedBySnapshot,
-} from "../../../../src/storage/checkpoint/checkpoint-check.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.js";
+} from "../../../../src/storage/checkpoint/checkpoint-check.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.ts";
 
 const checkpoint = { appliedIndex: 10, appliedTerm: 3 };
 

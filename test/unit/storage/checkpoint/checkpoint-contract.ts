@@ -4,14 +4,14 @@
  */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 import type {
   Checkpoint,
   CheckpointStore,
   NamedLogs,
-} from "../../../../src/storage/checkpoint/checkpoint.js";
-import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+} from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { compareProducers } from "../../../../src/storage/checkpoint/rows.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 /** Where checkpoints are stored, and how to remove it afterwards. */
 export interface CheckpointLocation {

@@ -5,8 +5,8 @@ import {
   CheckpointReader,
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../../src/storage/checkpoint/checkpoint-text.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+} from "../../../../src/storage/checkpoint/checkpoint-text.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 
 const checkpoint: Checkpoint = {
   appliedIndex: 12,

@@ -1,12 +1,12 @@
 /** What follows from a checkpoint: the order of its producers, its segments and its start. */
 import { expect, test } from "vitest";
 
-import { allSegments, fromStored } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
-import type { ProducerRow } from "../../../../src/storage/checkpoint/rows.js";
-import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
-import { quickDisk } from "../simulated.js";
-import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
+import { allSegments, fromStored } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { compareProducers } from "../../../../src/storage/checkpoint/rows.ts";
+import type { ProducerRow } from "../../../../src/storage/checkpoint/rows.ts";
+import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.ts";
+import { quickDisk } from "../simulated.ts";
+import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.ts";
 
 checkpointContract("SimulatedCheckpoints", async () => {
   const disk = quickDisk();

@@ -7,11 +7,11 @@ import { Level } from "level";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { MockInstance } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
-import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.ts";
+import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.ts";
 
 async function makeDirectory(): Promise<string> {
   return mkdtemp(join(tmpdir(), "proglog-checkpoint-"));

@@ -8,15 +8,15 @@ import { basename, dirname, join } from "node:path";
 import { Level } from "level";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { readDatabase } from "../../../../src/storage/checkpoint/leveldb/database.js";
-import type { Change } from "../../../../src/storage/checkpoint/leveldb/encoding.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { stride } from "../../../support/sample.js";
-import { checkpointWith, namedWith } from "./checkpoint-contract.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { readDatabase } from "../../../../src/storage/checkpoint/leveldb/database.ts";
+import type { Change } from "../../../../src/storage/checkpoint/leveldb/encoding.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { stride } from "../../../support/sample.ts";
+import { checkpointWith, namedWith } from "./checkpoint-contract.ts";
 
 function newDirectory(original?: string): string {
   const parent = fs.mkdtempSync(join(tmpdir(), "proglog-leveldb-"));

@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 
-import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { checkpointWith } from "./checkpoint-contract.js";
+import { LevelDbCheckpointStore } from "../../../../src/storage/checkpoint/leveldb-checkpoint.ts";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
+import { checkpointWith } from "./checkpoint-contract.ts";
 
 let root: string;
 

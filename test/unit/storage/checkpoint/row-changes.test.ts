@@ -1,10 +1,10 @@
 /** A checkpoint writes exactly the rows that have changed, and looks closely at few others. */
 import { expect, test, vi } from "vitest";
 
-import { RowMap } from "../../../../src/common/row-map.js";
-import { finish } from "../../../../src/common/work-budget.js";
-import { RowChanges } from "../../../../src/storage/checkpoint/row-changes.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { RowMap } from "../../../../src/common/row-map.ts";
+import { finish } from "../../../../src/common/work-budget.ts";
+import { RowChanges } from "../../../../src/storage/checkpoint/row-changes.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 
 interface Row {
   readonly id: number;

@@ -4,15 +4,15 @@ import { expect, test } from "vitest";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../../src/storage/checkpoint/checkpoint-text.js";
+} from "../../../../src/storage/checkpoint/checkpoint-text.ts";
 import {
   emptyCheckpoint,
   formatOf,
   formatVersionMax,
-} from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { rowCodecs } from "../../../../src/storage/checkpoint/rows.js";
-import type { Rows } from "../../../../src/storage/checkpoint/rows.js";
+} from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { rowCodecs } from "../../../../src/storage/checkpoint/rows.ts";
+import type { Rows } from "../../../../src/storage/checkpoint/rows.ts";
 
 const moment = { index: 1, atMs: 1 };
 const rows = {

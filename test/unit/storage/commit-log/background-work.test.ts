@@ -3,18 +3,18 @@ import { brotliCompressSync } from "node:zlib";
 
 import { afterEach, expect, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
 import {
   CompressedFile,
   writeCompressed,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { PieceBuilds } from "../../../../src/storage/commit-log/pieces/piece-builds.js";
-import { Segment } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { DiskError } from "../../../../src/storage/disk/disk.js";
-import { gatedDisk } from "../gated-disk.js";
-import { outcomeOf, quickDisk, settled } from "../simulated.js";
-import { closeAll, open } from "./commit-logs-fixture.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { PieceBuilds } from "../../../../src/storage/commit-log/pieces/piece-builds.ts";
+import { Segment } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { DiskError } from "../../../../src/storage/disk/disk.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { outcomeOf, quickDisk, settled } from "../simulated.ts";
+import { closeAll, open } from "./commit-logs-fixture.ts";
 import {
   afterPowerCut,
   filesIn,
@@ -24,7 +24,7 @@ import {
   refAt,
   served,
   stride,
-} from "./paired-log.js";
+} from "./paired-log.ts";
 
 afterEach(closeAll);
 

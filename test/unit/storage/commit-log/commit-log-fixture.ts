@@ -3,19 +3,19 @@
  */
 import { crc32 } from "node:zlib";
 
-import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
+import { decodeBatch, encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
 import type {
   CommitLog,
   CommitLogOptions,
   CommitLogState,
-} from "../../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { manualClock } from "../simulated.js";
-import type { ManualClock } from "../simulated.js";
+} from "../../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { manualClock } from "../simulated.ts";
+import type { ManualClock } from "../simulated.ts";
 
 /** Large enough for several pairs in an index. */
 export const segmentBytes = 16 * 1024;

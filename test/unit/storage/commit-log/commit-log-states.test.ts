@@ -4,14 +4,14 @@
  */
 import { expect, test } from "vitest";
 
-import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
-import { storeName } from "../../../../src/storage/commit-log/segment.js";
-import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { settledSegments } from "../settled-segments.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-fixture.js";
+import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.ts";
+import { storeName } from "../../../../src/storage/commit-log/segment.ts";
+import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.ts";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { settledSegments } from "../settled-segments.ts";
+import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.ts";
+import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-fixture.ts";
 
 test("a log is behind only until its records are written", async () => {
   const { log } = await openCommitLog(quickDisk());

@@ -4,18 +4,18 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
-import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { stride } from "../../../support/sample.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled, unevenDisk } from "../simulated.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.ts";
+import { indexName, storeName } from "../../../../src/storage/commit-log/segment.ts";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { stride } from "../../../support/sample.ts";
+import { countingOpenFiles, outcomeOf, quickDisk, settled, unevenDisk } from "../simulated.ts";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.ts";
 
 const crashModes = ["lose-unsynced", "keep-some", "tear"] as const;
 

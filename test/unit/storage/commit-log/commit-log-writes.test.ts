@@ -1,18 +1,18 @@
 /** When a commit log writes and syncs, and what it gives back of the limits that all logs share. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { CommitLog, emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SharedResources } from "../../../../src/storage/commit-log/shared-resources.js";
-import { TailCache } from "../../../../src/storage/commit-log/tail-cache.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { gatedDisk } from "../gated-disk.js";
-import { manualClock, outcomeOf, quickDisk, settled } from "../simulated.js";
-import type { ManualClock } from "../simulated.js";
-import { add, readAll, smallLog, uncached } from "./commit-log-fixture.js";
+import { CommitLog, emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { SharedResources } from "../../../../src/storage/commit-log/shared-resources.ts";
+import { TailCache } from "../../../../src/storage/commit-log/tail-cache.ts";
+import { writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { manualClock, outcomeOf, quickDisk, settled } from "../simulated.ts";
+import type { ManualClock } from "../simulated.ts";
+import { add, readAll, smallLog, uncached } from "./commit-log-fixture.ts";
 
 const path = segmentPath({ log: 0, baseOffset: 0 });
 

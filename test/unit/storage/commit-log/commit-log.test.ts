@@ -6,17 +6,17 @@ import { crc32 } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
-import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { frameBytes, frameHeaderBytes } from "../../../../src/storage/frame.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { stride } from "../../../support/sample.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.ts";
+import { indexName, storeName } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
+import { frameBytes, frameHeaderBytes } from "../../../../src/storage/frame.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { stride } from "../../../support/sample.ts";
 import {
   countingOpenFiles,
   outcomeOf,
@@ -24,7 +24,7 @@ import {
   settled,
   slowDisk,
   unevenDisk,
-} from "../simulated.js";
+} from "../simulated.ts";
 import {
   add,
   openCommitLog,
@@ -33,7 +33,7 @@ import {
   smallLog,
   uncached,
   valuesOf,
-} from "./commit-log-fixture.js";
+} from "./commit-log-fixture.ts";
 
 async function withDirectory(run: (disk: Disk) => Promise<void>): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "proglog-commit-log-"));

@@ -4,15 +4,15 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { decodeBatch } from "../../../../src/common/record.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
-import { indexName, logDirectory, storeName } from "../../../../src/storage/commit-log/segment.js";
-import type { DiskCall, DiskVerdict } from "../../../../src/testing/simulated/disk.js";
-import { quickDisk, randomFrom, settled } from "../simulated.js";
-import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-fixture.js";
-import type { Node } from "./commit-logs-fixture.js";
+import { decodeBatch } from "../../../../src/common/record.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.ts";
+import { indexName, logDirectory, storeName } from "../../../../src/storage/commit-log/segment.ts";
+import type { DiskCall, DiskVerdict } from "../../../../src/testing/simulated/disk.ts";
+import { quickDisk, randomFrom, settled } from "../simulated.ts";
+import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-fixture.ts";
+import type { Node } from "./commit-logs-fixture.ts";
 
 afterEach(closeAll);
 

@@ -3,16 +3,16 @@ import { crc32 } from "node:zlib";
 
 import { expect } from "vitest";
 
-import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
-import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import type { SegmentId } from "../../../../src/storage/commit-log/segment.js";
-import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { manualClock, quickDisk } from "../simulated.js";
-import type { ManualClock } from "../simulated.js";
+import { decodeBatch, encodeRecords } from "../../../../src/common/record.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.ts";
+import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import type { SegmentId } from "../../../../src/storage/commit-log/segment.ts";
+import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { manualClock, quickDisk } from "../simulated.ts";
+import type { ManualClock } from "../simulated.ts";
 
 const segmentBytes = 1000;
 

@@ -4,11 +4,11 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { settled } from "../simulated.js";
-import { add, checkpointOf, closeAll, long, open, restarted } from "./commit-logs-fixture.js";
-import type { Node } from "./commit-logs-fixture.js";
+import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import { settled } from "../simulated.ts";
+import { add, checkpointOf, closeAll, long, open, restarted } from "./commit-logs-fixture.ts";
+import type { Node } from "./commit-logs-fixture.ts";
 
 const directory = "logs/0000000001";
 const path = segmentPath({ log: 1, baseOffset: 0 });

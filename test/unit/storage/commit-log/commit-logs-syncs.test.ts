@@ -1,20 +1,20 @@
 /** What is durable after a sync or an install of named logs, and which of their files stay. */
 import { afterEach, expect, test } from "vitest";
 
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.ts";
 import {
   indexName,
   storeName,
   incomingName,
   logDirectory,
   segmentPath,
-} from "../../../../src/storage/commit-log/segment.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { gatedDisk } from "../gated-disk.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add as addBatch } from "./commit-log-fixture.js";
+} from "../../../../src/storage/commit-log/segment.ts";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.ts";
+import { add as addBatch } from "./commit-log-fixture.ts";
 import {
   add,
   checkpointOf,
@@ -24,8 +24,8 @@ import {
   open,
   restarted,
   textsOf,
-} from "./commit-logs-fixture.js";
-import type { Node } from "./commit-logs-fixture.js";
+} from "./commit-logs-fixture.ts";
+import type { Node } from "./commit-logs-fixture.ts";
 
 afterEach(closeAll);
 

@@ -1,17 +1,17 @@
 /** The commit logs of a node: what a full disk, damage and cleanups do to small named logs. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 import {
   commitLogDefaults,
   emptyCommitLog,
-} from "../../../../src/storage/commit-log/commit-log.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { settledSegments } from "../settled-segments.js";
-import { countingOpenFiles, quickDisk, settled } from "../simulated.js";
+} from "../../../../src/storage/commit-log/commit-log.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.ts";
+import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { settledSegments } from "../settled-segments.ts";
+import { countingOpenFiles, quickDisk, settled } from "../simulated.ts";
 import {
   add,
   checkpointOf,
@@ -21,7 +21,7 @@ import {
   open,
   restarted,
   textsOf,
-} from "./commit-logs-fixture.js";
+} from "./commit-logs-fixture.ts";
 
 afterEach(closeAll);
 

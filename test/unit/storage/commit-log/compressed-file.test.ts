@@ -5,9 +5,9 @@ import {
   compressAtOnce,
   CompressedFile,
   writeCompressed,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { quickDisk } from "../simulated.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { quickDisk } from "../simulated.ts";
 
 test.each([100, 200])("is damaged if a valid file of %i bytes overwrites it", async (bytes) => {
   const file = await quickDisk().create("segment");

@@ -3,20 +3,20 @@ import { randomBytes } from "node:crypto";
 
 import { expect, test } from "vitest";
 
-import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
+import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
 import {
   compressAtOnce,
   CompressedFile,
   compressInPool,
   writeCompressed,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { countingReads, quickDisk, randomFrom } from "../simulated.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.js";
-import * as named from "./commit-logs-fixture.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { countingReads, quickDisk, randomFrom } from "../simulated.ts";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.ts";
+import * as named from "./commit-logs-fixture.ts";
 
 async function compress(log: CommitLog, ref: SegmentRef): Promise<void> {
   await log.replaceSegment(ref, async (draft) => {

@@ -7,10 +7,10 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import {
   compressAtOnce,
   compressInPool,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { CompressionThread } from "../../../../src/storage/commit-log/compression-thread.js";
-import { startHelperThread } from "../../../../src/storage/helper-thread.js";
-import { ManualClock, turns } from "../../client/manual-clock.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { CompressionThread } from "../../../../src/storage/commit-log/compression-thread.ts";
+import { startHelperThread } from "../../../../src/storage/helper-thread.ts";
+import { ManualClock, turns } from "../../client/manual-clock.ts";
 
 const text = Buffer.from(Array.from({ length: 40_000 }, (_, at) => at * at).join());
 const blocks = [32_768, 131_072, 1].map((size, at) => text.subarray(at, at + size));

@@ -1,16 +1,16 @@
 /** Files stay while a checkpoint or a transfer needs them, and a sweep removes them for good. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { isRewrittenIn } from "../../../../src/storage/commit-log/obsolete-files.js";
+import { isRewrittenIn } from "../../../../src/storage/commit-log/obsolete-files.ts";
 import {
   incomingName,
   logDirectory,
   namedDirectory,
   segmentPath,
-} from "../../../../src/storage/commit-log/segment.js";
-import { DiskError, replaceFile } from "../../../../src/storage/disk/disk.js";
-import { checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
-import type { Node } from "./commit-logs-fixture.js";
+} from "../../../../src/storage/commit-log/segment.ts";
+import { DiskError, replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { checkpointOf, closeAll, open } from "./commit-logs-fixture.ts";
+import type { Node } from "./commit-logs-fixture.ts";
 import {
   afterPowerCut,
   bytesAt,
@@ -20,7 +20,7 @@ import {
   refAt,
   served,
   stride,
-} from "./paired-log.js";
+} from "./paired-log.ts";
 
 afterEach(closeAll);
 

@@ -1,8 +1,8 @@
 /** When the files of a deleted log go. */
 import { afterEach, expect, test } from "vitest";
 
-import { namedDirectory } from "../../../../src/storage/commit-log/segment.js";
-import { add, checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
+import { namedDirectory } from "../../../../src/storage/commit-log/segment.ts";
+import { add, checkpointOf, closeAll, open } from "./commit-logs-fixture.ts";
 
 afterEach(closeAll);
 

@@ -3,15 +3,15 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { TailCache, TailLimit } from "../../../../src/storage/commit-log/tail-cache.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { countingOpenFiles, manualClock, outcomeOf, quickDisk, settled } from "../simulated.js";
-import type { ManualClock } from "../simulated.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { TailCache, TailLimit } from "../../../../src/storage/commit-log/tail-cache.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { countingOpenFiles, manualClock, outcomeOf, quickDisk, settled } from "../simulated.ts";
+import type { ManualClock } from "../simulated.ts";
 
 const options = { ...commitLogDefaults, tailCacheBytes: 0 };
 

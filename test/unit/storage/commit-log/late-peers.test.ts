@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { manualClock, quickDisk } from "../simulated.js";
-import { add, smallLog } from "./commit-log-fixture.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { manualClock, quickDisk } from "../simulated.ts";
+import { add, smallLog } from "./commit-log-fixture.ts";
 
 test.each([0, 1])("log %i relies on peers that joined after it was opened", async (log) => {
   const [disk, options] = [quickDisk(), { ...smallLog, isRepairable: false }];

@@ -1,15 +1,15 @@
 /** Interleaved appends, trims, rewrites, idle periods and checkpoints of one log. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { randomInteger } from "../../../../src/common/random.js";
-import { checkFrames } from "../../../../src/storage/commit-log/segment-check.js";
-import { Segment, bytesIn, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { gatedDisk } from "../gated-disk.js";
-import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
-import { checkpointOf, closeAll, open } from "./commit-logs-fixture.js";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { checkFrames } from "../../../../src/storage/commit-log/segment-check.ts";
+import { Segment, bytesIn, segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.ts";
+import { checkpointOf, closeAll, open } from "./commit-logs-fixture.ts";
 import {
   afterPowerCut,
   bytesAt,
@@ -20,7 +20,7 @@ import {
   planned,
   refAt,
   served,
-} from "./paired-log.js";
+} from "./paired-log.ts";
 
 afterEach(closeAll);
 

@@ -3,17 +3,17 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { answerSegment } from "../../../../src/replica/repair/segment-exchange.js";
-import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { countingOpenFiles, manualClock, quickDisk, settled } from "../simulated.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { answerSegment } from "../../../../src/replica/repair/segment-exchange.ts";
+import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.ts";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { countingOpenFiles, manualClock, quickDisk, settled } from "../simulated.ts";
 
 const oldest = segmentPath({ log: 1, baseOffset: 0 });
 const newest = segmentPath({ log: 1, baseOffset: 2 });

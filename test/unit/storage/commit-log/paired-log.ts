@@ -1,25 +1,25 @@
 /** A log whose segments have two records each. A record's time is ten times its offset. */
 import { crc32 } from "node:zlib";
 
-import { present } from "../../../../src/common/assert.js";
-import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
+import { present } from "../../../../src/common/assert.ts";
+import { decodeBatch, encodeRecords } from "../../../../src/common/record.ts";
+import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.ts";
 import {
   CompactedFrames,
   removedBy,
-} from "../../../../src/storage/commit-log/cleaning/compacted-frames.js";
+} from "../../../../src/storage/commit-log/cleaning/compacted-frames.ts";
 import {
   compressAtOnce,
   writeCompressed,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { segmentWith } from "../../../../src/storage/commit-log/obsolete-files.js";
-import type { SegmentId, SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
-import type { Rewrite } from "../../../../src/storage/commit-log/cleaning/segment-rewrites.js";
-import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { quickDisk } from "../simulated.js";
-import { checkpointOf, open } from "./commit-logs-fixture.js";
-import type { Node } from "./commit-logs-fixture.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { segmentWith } from "../../../../src/storage/commit-log/obsolete-files.ts";
+import type { SegmentId, SegmentRef } from "../../../../src/storage/commit-log/segment-ref.ts";
+import type { Rewrite } from "../../../../src/storage/commit-log/cleaning/segment-rewrites.ts";
+import { logDirectory, segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { quickDisk } from "../simulated.ts";
+import { checkpointOf, open } from "./commit-logs-fixture.ts";
+import type { Node } from "./commit-logs-fixture.ts";
 
 /** The size of each record's frame. */
 export const stride = 472;

@@ -3,26 +3,26 @@ import { crc32 } from "node:zlib";
 
 import { afterEach, expect, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { decodeFrom, encodeRecords } from "../../../../src/common/record.js";
+import { present } from "../../../../src/common/assert.ts";
+import { decodeFrom, encodeRecords } from "../../../../src/common/record.ts";
 import {
   CompactedFrames,
   removedBy,
-} from "../../../../src/storage/commit-log/cleaning/compacted-frames.js";
+} from "../../../../src/storage/commit-log/cleaning/compacted-frames.ts";
 import {
   compressAtOnce,
   writeCompressed,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { PieceTable, pieceIn } from "../../../../src/storage/commit-log/pieces/piece-table.js";
-import { writePieces } from "../../../../src/storage/commit-log/segment-check.js";
-import { rebuildSegment } from "../../../../src/storage/commit-log/segment-rebuild.js";
-import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
-import { checksumOfRecords } from "../../../../src/storage/record-cuts.js";
-import { quickDisk } from "../simulated.js";
-import { checkpointOf, closeAll, crashed, open } from "./commit-logs-fixture.js";
-import type { Node } from "./commit-logs-fixture.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { PieceTable, pieceIn } from "../../../../src/storage/commit-log/pieces/piece-table.ts";
+import { writePieces } from "../../../../src/storage/commit-log/segment-check.ts";
+import { rebuildSegment } from "../../../../src/storage/commit-log/segment-rebuild.ts";
+import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { checksumOfRecords } from "../../../../src/storage/record-cuts.ts";
+import { quickDisk } from "../simulated.ts";
+import { checkpointOf, closeAll, crashed, open } from "./commit-logs-fixture.ts";
+import type { Node } from "./commit-logs-fixture.ts";
 
 const store = segmentPath({ log: 1, baseOffset: 0 });
 const table = store.replace(".log", ".pieces");

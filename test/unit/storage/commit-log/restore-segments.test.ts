@@ -1,13 +1,13 @@
 /** How the segments of a log are opened as a checkpoint describes them. */
 import { expect, test } from "vitest";
 
-import { restoreSegments } from "../../../../src/storage/commit-log/restore-segments.js";
-import { storeName } from "../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { countingOpenFiles, quickDisk } from "../simulated.js";
-import { add, openCommitLog } from "./commit-log-fixture.js";
+import { restoreSegments } from "../../../../src/storage/commit-log/restore-segments.ts";
+import { storeName } from "../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { countingOpenFiles, quickDisk } from "../simulated.ts";
+import { add, openCommitLog } from "./commit-log-fixture.ts";
 
 /** A log of at least four segments at its checkpoint, and more records after the checkpoint. */
 async function written(): Promise<{ disk: SimulatedDisk; refs: readonly SegmentRef[] }> {

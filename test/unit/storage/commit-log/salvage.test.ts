@@ -3,45 +3,45 @@ import { crc32 } from "node:zlib";
 
 import { afterEach, expect, test } from "vitest";
 
-import { holeOf } from "../../../../src/common/holes.js";
-import { encodeRecords, isHole } from "../../../../src/common/record.js";
-import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { encodeRecords, isHole } from "../../../../src/common/record.ts";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 import {
   CompressedFile,
   compressAtOnce,
   writeCompressed,
-} from "../../../../src/storage/commit-log/compressed-file.js";
-import { PieceFile } from "../../../../src/storage/commit-log/pieces/piece-file.js";
-import { readPiece } from "../../../../src/storage/commit-log/pieces/piece-reads.js";
-import { PieceTable } from "../../../../src/storage/commit-log/pieces/piece-table.js";
+} from "../../../../src/storage/commit-log/compressed-file.ts";
+import { PieceFile } from "../../../../src/storage/commit-log/pieces/piece-file.ts";
+import { readPiece } from "../../../../src/storage/commit-log/pieces/piece-reads.ts";
+import { PieceTable } from "../../../../src/storage/commit-log/pieces/piece-table.ts";
 import {
   batchesAround,
   intactFrames,
   readInto,
   unlessDamage,
   wholeOf,
-} from "../../../../src/storage/commit-log/salvage.js";
-import type { ReadCopy } from "../../../../src/storage/commit-log/salvage.js";
-import { checkFrames } from "../../../../src/storage/commit-log/segment-check.js";
-import { batchesOfSegment } from "../../../../src/storage/commit-log/segment-reader.js";
-import { combinedCopy } from "../../../../src/storage/commit-log/segment-rebuild.js";
-import type { SegmentCopy } from "../../../../src/storage/commit-log/segment-rebuild.js";
-import { Segment, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { DamageError, NewerFormatError } from "../../../../src/storage/damage.js";
-import { DiskError, replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
+} from "../../../../src/storage/commit-log/salvage.ts";
+import type { ReadCopy } from "../../../../src/storage/commit-log/salvage.ts";
+import { checkFrames } from "../../../../src/storage/commit-log/segment-check.ts";
+import { batchesOfSegment } from "../../../../src/storage/commit-log/segment-reader.ts";
+import { combinedCopy } from "../../../../src/storage/commit-log/segment-rebuild.ts";
+import type { SegmentCopy } from "../../../../src/storage/commit-log/segment-rebuild.ts";
+import { Segment, segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.ts";
+import { DamageError, NewerFormatError } from "../../../../src/storage/damage.ts";
+import { DiskError, replaceFile, writeAll } from "../../../../src/storage/disk/disk.ts";
 import {
   allocateFrame,
   frameHeaderBytes,
   frameKinds,
   sealFrame,
   stampSlot,
-} from "../../../../src/storage/frame.js";
-import type { NewHeader } from "../../../../src/storage/frame.js";
-import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.js";
-import { Report } from "../../../../src/storage/inspect/inspect-report.js";
-import { quickDisk } from "../simulated.js";
-import { closeAll, open } from "./commit-logs-fixture.js";
+} from "../../../../src/storage/frame.ts";
+import type { NewHeader } from "../../../../src/storage/frame.ts";
+import { inspectLogs } from "../../../../src/storage/inspect/inspect-logs.ts";
+import { Report } from "../../../../src/storage/inspect/inspect-report.ts";
+import { quickDisk } from "../simulated.ts";
+import { closeAll, open } from "./commit-logs-fixture.ts";
 
 afterEach(closeAll);
 

@@ -3,20 +3,20 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
+import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.ts";
 import {
   incomingName,
   incomingSegment,
   segmentPath,
-} from "../../../../src/storage/commit-log/segment.js";
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
-import { frameKinds, readHeader, sealFrame } from "../../../../src/storage/frame.js";
-import type { FrameHeader } from "../../../../src/storage/frame.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { gatedDisk } from "../gated-disk.js";
-import { outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-fixture.js";
+} from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.ts";
+import { writeAll } from "../../../../src/storage/disk/disk.ts";
+import { frameKinds, readHeader, sealFrame } from "../../../../src/storage/frame.ts";
+import type { FrameHeader } from "../../../../src/storage/frame.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { outcomeOf, quickDisk, settled } from "../simulated.ts";
+import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-fixture.ts";
 
 /** Size of a frame with one record. A segment has 64 of them. */
 const frameBytes = 256;

@@ -5,9 +5,9 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import { settledSegments } from "../settled-segments.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.ts";
+import { settledSegments } from "../settled-segments.ts";
 import {
   countingOpenFiles,
   countingReads,
@@ -15,8 +15,8 @@ import {
   quickDisk,
   settled,
   slowDisk,
-} from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached, valueOf } from "./commit-log-fixture.js";
+} from "../simulated.ts";
+import { add, openCommitLog, readAll, smallLog, uncached, valueOf } from "./commit-log-fixture.ts";
 
 test("readers of old segments don't disturb a segment that is being completed", async () => {
   const disk = quickDisk();

@@ -5,27 +5,27 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
+import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.ts";
 import {
   SegmentDiffersError,
   rebuildSegment,
-} from "../../../../src/storage/commit-log/segment-rebuild.js";
-import type { Rebuilt, SegmentCopy } from "../../../../src/storage/commit-log/segment-rebuild.js";
-import type { SegmentWriter } from "../../../../src/storage/commit-log/segment-replacement.js";
-import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../src/storage/damage.js";
+} from "../../../../src/storage/commit-log/segment-rebuild.ts";
+import type { Rebuilt, SegmentCopy } from "../../../../src/storage/commit-log/segment-rebuild.ts";
+import type { SegmentWriter } from "../../../../src/storage/commit-log/segment-replacement.ts";
+import { indexName, storeName } from "../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
 import {
   allocateFrame,
   frameBytesOf,
   frameKinds,
   readHeader,
   sealFrame,
-} from "../../../../src/storage/frame.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.js";
-import type { OpenCommitLog } from "./commit-log-fixture.js";
+} from "../../../../src/storage/frame.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.ts";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-fixture.ts";
+import type { OpenCommitLog } from "./commit-log-fixture.ts";
 
 const never = new AbortController().signal;
 const atOnce = async (): Promise<void> => undefined;

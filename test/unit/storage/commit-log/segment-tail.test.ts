@@ -1,11 +1,11 @@
 /** The tail that a snapshot adds to a segment of which the node has the start. */
 import { afterEach, expect, test } from "vitest";
 
-import { addTail } from "../../../../src/storage/commit-log/segment-tail.js";
-import { segmentPath, tempNameOf } from "../../../../src/storage/commit-log/segment.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import { add, checkpointOf, closeAll, open, restarted, textsOf } from "./commit-logs-fixture.js";
-import { afterPowerCut, bytesAt, grow, pack, paired, refAt, stride } from "./paired-log.js";
+import { addTail } from "../../../../src/storage/commit-log/segment-tail.ts";
+import { segmentPath, tempNameOf } from "../../../../src/storage/commit-log/segment.ts";
+import { replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { add, checkpointOf, closeAll, open, restarted, textsOf } from "./commit-logs-fixture.ts";
+import { afterPowerCut, bytesAt, grow, pack, paired, refAt, stride } from "./paired-log.ts";
 
 afterEach(closeAll);
 

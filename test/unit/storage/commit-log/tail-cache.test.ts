@@ -3,7 +3,7 @@ import { runInNewContext } from "node:vm";
 
 import { describe, expect, test } from "vitest";
 
-import { TailCache, TailLimit } from "../../../../src/storage/commit-log/tail-cache.js";
+import { TailCache, TailLimit } from "../../../../src/storage/commit-log/tail-cache.ts";
 
 function batch(offset: number, bytes = 100) {
   return { offset, count: 10, timestampMs: 1, records: Buffer.alloc(bytes) };

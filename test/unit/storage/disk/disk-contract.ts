@@ -9,8 +9,8 @@ import {
   replaceFile,
   syncFile,
   writeAll,
-} from "../../../../src/storage/disk/disk.js";
-import type { Disk, DiskError, DiskFault, DiskFile } from "../../../../src/storage/disk/disk.js";
+} from "../../../../src/storage/disk/disk.ts";
+import type { Disk, DiskError, DiskFault, DiskFile } from "../../../../src/storage/disk/disk.ts";
 
 /** A new, empty disk, and how to remove it afterwards. */
 export interface DiskUnderTest {

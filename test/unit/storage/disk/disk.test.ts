@@ -1,9 +1,9 @@
 /** The helpers on top of the disk port. */
 import { expect, test } from "vitest";
 
-import { readWholeFile, removeIfThere, replaceFile } from "../../../../src/storage/disk/disk.js";
-import { countingOpenFiles, quickDisk } from "../simulated.js";
-import { faultOf } from "./disk-contract.js";
+import { readWholeFile, removeIfThere, replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { countingOpenFiles, quickDisk } from "../simulated.ts";
+import { faultOf } from "./disk-contract.ts";
 
 test("a file in a directory is replaced durably, even if an earlier try left a temporary file", async () => {
   const disk = quickDisk();

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
 
 test("free space is counted in blocks, even if the best size for a transfer is larger", async () => {
   // This is what a Mac's directory looks like through virtiofs.

@@ -9,11 +9,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 
-import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { DiskFile } from "../../../../src/storage/disk/disk.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { settled } from "../simulated.js";
-import { faultOf } from "./disk-contract.js";
+import { syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import type { DiskFile } from "../../../../src/storage/disk/disk.ts";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
+import { settled } from "../simulated.ts";
+import { faultOf } from "./disk-contract.ts";
 
 type Done = (error: Error | null, bytes?: number) => void;
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
 
 test.each([
   ["size", "fstat", "EIO", "io"],

@@ -9,10 +9,10 @@ import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { TestContext } from "vitest";
 
-import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { levelDbError, NodeDisk, unwritten } from "../../../../src/storage/disk/node-disk.js";
-import { skipWithout } from "../../../support/needs.js";
-import { diskContract, faultOf } from "./disk-contract.js";
+import { syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import { levelDbError, NodeDisk, unwritten } from "../../../../src/storage/disk/node-disk.ts";
+import { skipWithout } from "../../../support/needs.ts";
+import { diskContract, faultOf } from "./disk-contract.ts";
 
 async function temporaryDirectory(): Promise<string> {
   return await mkdtemp(join(tmpdir(), "proglog-disk-"));
@@ -74,7 +74,7 @@ describe("a NodeDisk", () => {
         console.log(error.fault);
       }
     `;
-    const options = ["--import", "tsx", "--input-type=module", "--eval", script];
+    const options = ["--input-type=module", "--eval", script];
     const child = spawn(process.execPath, options, { stdio: ["ignore", "pipe", "inherit"] });
     children.push(child);
     const said = await new Promise<string>((resolve, reject) => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 
-import { ReadLimiter, readsInFlightMax } from "../../../../src/storage/disk/read-limiter.js";
+import { ReadLimiter, readsInFlightMax } from "../../../../src/storage/disk/read-limiter.ts";
 
 test.each([
   [[undefined], 2],

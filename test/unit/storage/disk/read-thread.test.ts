@@ -6,9 +6,9 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { ReadThread } from "../../../../src/storage/disk/read-thread.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
+import { ReadThread } from "../../../../src/storage/disk/read-thread.ts";
 
 function scripted() {
   const calls = { postMessage: vi.fn(), ref: vi.fn(), unref: vi.fn() };

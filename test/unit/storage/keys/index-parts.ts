@@ -1,9 +1,9 @@
-import { Semaphore } from "../../../../src/common/semaphore.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { OpenRuns } from "../../../../src/storage/keys/key-run.js";
-import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
+import { Semaphore } from "../../../../src/common/semaphore.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { WorkBudget } from "../../../../src/common/work-budget.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { OpenRuns } from "../../../../src/storage/keys/key-run.ts";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.ts";
 
 /** What the indexes of a node share. */
 export function sharedParts(disk: Disk, openMax = 100) {

@@ -3,17 +3,17 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { encodeRows } from "../../../../src/storage/keys/key-rows.js";
-import { markOf } from "../../../../src/storage/keys/key-run.js";
-import { runName } from "../../../../src/storage/keys/key-runs.js";
-import { gatedDisk } from "../gated-disk.js";
-import { quickDisk, settled } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { writeAll } from "../../../../src/storage/disk/disk.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { encodeRows } from "../../../../src/storage/keys/key-rows.ts";
+import { markOf } from "../../../../src/storage/keys/key-run.ts";
+import { runName } from "../../../../src/storage/keys/key-runs.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { quickDisk, settled } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 const directory = "keys";
 

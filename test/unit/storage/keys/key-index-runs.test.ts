@@ -1,20 +1,20 @@
 /** The files of an index by key: large or damaged ones, and those that change during a read. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { encodeRows, mergedRows } from "../../../../src/storage/keys/key-rows.js";
-import type { KeyRow } from "../../../../src/storage/keys/key-rows.js";
-import { KeyRun, markOf } from "../../../../src/storage/keys/key-run.js";
-import { mergeable, runName } from "../../../../src/storage/keys/key-runs.js";
-import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
-import { RecentKeys } from "../../../../src/storage/keys/recent-keys.js";
-import { gatedDisk } from "../gated-disk.js";
-import { countingOpenFiles, countingReads, outcomeOf, quickDisk, settled } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { encodeRows, mergedRows } from "../../../../src/storage/keys/key-rows.ts";
+import type { KeyRow } from "../../../../src/storage/keys/key-rows.ts";
+import { KeyRun, markOf } from "../../../../src/storage/keys/key-run.ts";
+import { mergeable, runName } from "../../../../src/storage/keys/key-runs.ts";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.ts";
+import { RecentKeys } from "../../../../src/storage/keys/recent-keys.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { countingOpenFiles, countingReads, outcomeOf, quickDisk, settled } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 const directory = "keys";
 const pathOf = (sequence: number): string => `${directory}/${runName(sequence)}`;

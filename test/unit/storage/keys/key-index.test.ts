@@ -3,15 +3,15 @@
  */
 import { beforeEach, describe, expect, test } from "vitest";
 
-import type { KeyMatch } from "../../../../src/common/api/keys/keys.js";
-import { encodeRecords, eachKey, rawKeyOf } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { nextSequence, runName } from "../../../../src/storage/keys/key-runs.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { quickDisk, randomFrom, settled } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import type { KeyMatch } from "../../../../src/common/api/keys/keys.ts";
+import { encodeRecords, eachKey, rawKeyOf } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { nextSequence, runName } from "../../../../src/storage/keys/key-runs.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { quickDisk, randomFrom, settled } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 const directory = "keys/0";
 

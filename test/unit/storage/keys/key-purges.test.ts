@@ -1,28 +1,28 @@
 /** An index by key beside rewrites, trims and evictions: it keeps exactly the log's keys. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.js";
-import { holeOf } from "../../../../src/common/holes.js";
-import { randomInteger } from "../../../../src/common/random.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment-ref.js";
-import { offsetTrimmed } from "../../../../src/storage/commit-log/trimmed.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { EvictedKeys } from "../../../../src/storage/keys/evicted-keys.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { decodeRows } from "../../../../src/storage/keys/key-rows.js";
-import { KeyRun } from "../../../../src/storage/keys/key-run.js";
-import { runName } from "../../../../src/storage/keys/key-runs.js";
-import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
-import { holesIn, rewrittenSince } from "../../../../src/storage/keys/live-rows.js";
-import { gatedDisk } from "../gated-disk.js";
-import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { holeOf } from "../../../../src/common/holes.ts";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../src/common/record.ts";
+import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.ts";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.ts";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment-ref.ts";
+import { offsetTrimmed } from "../../../../src/storage/commit-log/trimmed.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { EvictedKeys } from "../../../../src/storage/keys/evicted-keys.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { decodeRows } from "../../../../src/storage/keys/key-rows.ts";
+import { KeyRun } from "../../../../src/storage/keys/key-run.ts";
+import { runName } from "../../../../src/storage/keys/key-runs.ts";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.ts";
+import { holesIn, rewrittenSince } from "../../../../src/storage/keys/live-rows.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { outcomeOf, quickDisk, randomFrom, settled } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 /** Each letter is a record's key, and a dash is a hole. A segment has four offsets. */
 class Log {

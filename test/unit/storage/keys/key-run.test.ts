@@ -3,13 +3,13 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { DamageError } from "../../../../src/storage/damage.js";
-import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.js";
-import { encodeRows } from "../../../../src/storage/keys/key-rows.js";
-import type { KeyRow } from "../../../../src/storage/keys/key-rows.js";
-import { KeyRun } from "../../../../src/storage/keys/key-run.js";
-import { quickDisk } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { readWholeFile, replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { encodeRows } from "../../../../src/storage/keys/key-rows.ts";
+import type { KeyRow } from "../../../../src/storage/keys/key-rows.ts";
+import { KeyRun } from "../../../../src/storage/keys/key-run.ts";
+import { quickDisk } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 async function runOf(parts: readonly KeyRow[][]): Promise<KeyRun> {
   const files = sharedParts(quickDisk());

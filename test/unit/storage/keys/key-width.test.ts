@@ -3,16 +3,16 @@
  */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.js";
-import type { KeyWidth } from "../../../../src/storage/keys/key-width.js";
-import { RecentKeys } from "../../../../src/storage/keys/recent-keys.js";
-import { writeRun } from "../../../../src/storage/keys/run-file.js";
-import { quickDisk } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.ts";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.ts";
+import type { KeyWidth } from "../../../../src/storage/keys/key-width.ts";
+import { RecentKeys } from "../../../../src/storage/keys/recent-keys.ts";
+import { writeRun } from "../../../../src/storage/keys/run-file.ts";
+import { quickDisk } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 const widths = { narrow: narrowKeys, wide: wideKeys };
 const mixed = [1, 64, 65, 254, 255, 999].flatMap((bytes) =>

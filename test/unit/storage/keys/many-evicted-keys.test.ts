@@ -1,14 +1,14 @@
 /** The keys of an evicted segment may be more than an index keeps in memory. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { encodeRecords } from "../../../../src/common/record.js";
-import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.js";
-import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.js";
-import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { narrowKeys } from "../../../../src/storage/keys/key-width.js";
-import { gatedDisk } from "../gated-disk.js";
-import { outcomeOf, settled } from "../simulated.js";
-import { sharedParts } from "./index-parts.js";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { SegmentKeysBuilder } from "../../../../src/storage/bucket/segment-keys.ts";
+import type { StoredRef } from "../../../../src/storage/commit-log/bucket/remote-segments.ts";
+import { KeyIndex } from "../../../../src/storage/keys/key-index.ts";
+import { narrowKeys } from "../../../../src/storage/keys/key-width.ts";
+import { gatedDisk } from "../gated-disk.ts";
+import { outcomeOf, settled } from "../simulated.ts";
+import { sharedParts } from "./index-parts.ts";
 
 const blockRows = 4096;
 

@@ -3,14 +3,14 @@
  */
 import { describe, expect, test } from "vitest";
 
-import { DamageError } from "../../../../src/storage/damage.js";
-import { replaceFile } from "../../../../src/storage/disk/disk.js";
-import { markDelayMs, readMark } from "../../../../src/storage/raft-log/durable-mark.js";
-import { raftFileName } from "../../../../src/storage/raft-log/raft-file.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { quickDisk, settled } from "../simulated.js";
-import { append, entries, entry, openLog } from "./raft-log-fixture.js";
-import type { OpenLog } from "./raft-log-fixture.js";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { replaceFile } from "../../../../src/storage/disk/disk.ts";
+import { markDelayMs, readMark } from "../../../../src/storage/raft-log/durable-mark.ts";
+import { raftFileName } from "../../../../src/storage/raft-log/raft-file.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { quickDisk, settled } from "../simulated.ts";
+import { append, entries, entry, openLog } from "./raft-log-fixture.ts";
+import type { OpenLog } from "./raft-log-fixture.ts";
 
 const markPath = "raft/durable";
 const pathOf = (sequence: number): string => `raft/${raftFileName(sequence)}`;

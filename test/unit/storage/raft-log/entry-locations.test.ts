@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.js";
+import { EntryLocations } from "../../../../src/storage/raft-log/entry-locations.ts";
 
 type Step = readonly ["append" | "cut" | "drop", number];
 

@@ -1,10 +1,10 @@
 /** The preparation of the Raft log's next file. */
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
-import { RaftFilePool } from "../../../../src/storage/raft-log/raft-file-pool.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { quickDisk } from "../simulated.js";
+import { systemClock } from "../../../../src/common/system.ts";
+import { RaftFilePool } from "../../../../src/storage/raft-log/raft-file-pool.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { quickDisk } from "../simulated.ts";
 
 test("a file that loses its end while it's being prepared is made again", async () => {
   const disk = quickDisk();

@@ -1,23 +1,23 @@
 /** What a Raft log carries over to its next file and its next start, at the exact boundaries. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { formatVersionMax } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { NewerFormatError } from "../../../../src/storage/damage.js";
-import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { controlFrame, frameKinds } from "../../../../src/storage/frame.js";
-import { RaftFilePool } from "../../../../src/storage/raft-log/raft-file-pool.js";
+import { present } from "../../../../src/common/assert.ts";
+import { formatVersionMax } from "../../../../src/storage/checkpoint/checkpoint.ts";
+import { NewerFormatError } from "../../../../src/storage/damage.ts";
+import { replaceFile, writeAll } from "../../../../src/storage/disk/disk.ts";
+import { controlFrame, frameKinds } from "../../../../src/storage/frame.ts";
+import { RaftFilePool } from "../../../../src/storage/raft-log/raft-file-pool.ts";
 import {
   raftFileName,
   readRaftFile,
   tempFileName,
-} from "../../../../src/storage/raft-log/raft-file.js";
+} from "../../../../src/storage/raft-log/raft-file.ts";
 import {
   findRaftLog,
   reachesFile,
   salvageRaftLog,
-} from "../../../../src/storage/raft-log/raft-log-recovery.js";
-import { manualClock, outcomeOf, quickDisk, randomFrom, settled } from "../simulated.js";
+} from "../../../../src/storage/raft-log/raft-log-recovery.ts";
+import { manualClock, outcomeOf, quickDisk, randomFrom, settled } from "../simulated.ts";
 import {
   append,
   configurationEntry,
@@ -25,8 +25,8 @@ import {
   entry,
   openLog,
   smallFiles,
-} from "./raft-log-fixture.js";
-import type { OpenLog } from "./raft-log-fixture.js";
+} from "./raft-log-fixture.ts";
+import type { OpenLog } from "./raft-log-fixture.ts";
 
 async function opened(...given: Parameters<typeof openLog>): Promise<OpenLog> {
   const result = await openLog(given[0], given[1], given[2] ?? 1);

@@ -6,24 +6,24 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
-import { DiskError, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.ts";
+import { DiskError, syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
 import {
   controlFrame,
   frameHeaderBytes,
   frameKinds,
   stampLocation,
-} from "../../../../src/storage/frame.js";
-import { markFileName } from "../../../../src/storage/raft-log/durable-mark.js";
+} from "../../../../src/storage/frame.ts";
+import { markFileName } from "../../../../src/storage/raft-log/durable-mark.ts";
 import {
   encodeRaftFileHeader,
   raftFileHeaderBytes,
   raftFileName,
   tempFileName,
-} from "../../../../src/storage/raft-log/raft-file.js";
-import { salvageRaftLog } from "../../../../src/storage/raft-log/raft-log-recovery.js";
-import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+} from "../../../../src/storage/raft-log/raft-file.ts";
+import { salvageRaftLog } from "../../../../src/storage/raft-log/raft-log-recovery.ts";
+import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
 import {
   countingOpenFiles,
   manualClock,
@@ -32,7 +32,7 @@ import {
   randomFrom,
   settled,
   slowDisk,
-} from "../simulated.js";
+} from "../simulated.ts";
 import {
   append,
   configurationEntry,
@@ -41,7 +41,7 @@ import {
   entry,
   openLog,
   smallFiles,
-} from "./raft-log-fixture.js";
+} from "./raft-log-fixture.ts";
 
 const { fileBytes } = smallFiles;
 

@@ -1,18 +1,18 @@
 /**
  * Helpers that append to a Raft log and read it back, and a model of the log's contents.
  */
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { controlFrame, frameBody, frameKinds, readHeader } from "../../../../src/storage/frame.js";
-import type { FrameKind } from "../../../../src/storage/frame.js";
-import type { StoredHardState } from "../../../../src/storage/raft-log/raft-log-recovery.js";
-import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { controlFrame, frameBody, frameKinds, readHeader } from "../../../../src/storage/frame.ts";
+import type { FrameKind } from "../../../../src/storage/frame.ts";
+import type { StoredHardState } from "../../../../src/storage/raft-log/raft-log-recovery.ts";
+import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.ts";
 import type {
   OpenedRaftLog,
   RaftLogAppend,
   RaftLogOptions,
-} from "../../../../src/storage/raft-log/raft-log.js";
-import { manualClock, randomFrom } from "../simulated.js";
-import type { ManualClock } from "../simulated.js";
+} from "../../../../src/storage/raft-log/raft-log.ts";
+import { manualClock, randomFrom } from "../simulated.ts";
+import type { ManualClock } from "../simulated.ts";
 
 export const smallFiles: RaftLogOptions = {
   directory: "raft",

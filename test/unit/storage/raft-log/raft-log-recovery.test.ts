@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 
-import { randomInteger } from "../../../../src/common/random.js";
-import { encodeRecords } from "../../../../src/common/record.js";
-import { encodeAppends } from "../../../../src/state-machine/command.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
+import { encodeAppends } from "../../../../src/state-machine/command.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { syncFile, writeAll } from "../../../../src/storage/disk/disk.ts";
 import {
   controlFrame,
   frameBytes,
@@ -14,18 +14,18 @@ import {
   readHeader,
   stampLocation,
   stampSlot,
-} from "../../../../src/storage/frame.js";
+} from "../../../../src/storage/frame.ts";
 import {
   encodeRaftFileHeader,
   raftFileHeaderBytes,
   raftFileName,
   sequenceOf,
-} from "../../../../src/storage/raft-log/raft-file.js";
-import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
-import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { stride } from "../../../support/sample.js";
-import { quickDisk, randomFrom, settled, unevenDisk } from "../simulated.js";
-import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-fixture.js";
+} from "../../../../src/storage/raft-log/raft-file.ts";
+import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.ts";
+import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { stride } from "../../../support/sample.ts";
+import { quickDisk, randomFrom, settled, unevenDisk } from "../simulated.ts";
+import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-fixture.ts";
 
 const powerCuts = ["lose-unsynced", "keep-some", "tear"] as const;
 

@@ -6,8 +6,8 @@
  */
 import { expect, test } from "vitest";
 
-import { stride } from "../../../support/sample.js";
-import { RaftLogSchedule } from "./raft-log-schedule.js";
+import { stride } from "../../../support/sample.ts";
+import { RaftLogSchedule } from "./raft-log-schedule.ts";
 
 const only = process.env["RAFT_LOG_SEED"];
 const seedCount = Number(process.env["RAFT_LOG_SEED_COUNT"] ?? 60 / stride(5));

@@ -8,13 +8,13 @@
  * to data that a later write proves to have been durable must be reported, and never pass for the
  * end of the log.
  */
-import { randomInteger } from "../../../../src/common/random.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import { raftFileHeaderBytes } from "../../../../src/storage/raft-log/raft-file.js";
-import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
-import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { provenBytes } from "../../../simulation/durable-image.js";
-import { randomFrom, settled, unevenDisk } from "../simulated.js";
+import { randomInteger } from "../../../../src/common/random.ts";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import { raftFileHeaderBytes } from "../../../../src/storage/raft-log/raft-file.ts";
+import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.ts";
+import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { provenBytes } from "../../../simulation/durable-image.ts";
+import { randomFrom, settled, unevenDisk } from "../simulated.ts";
 import {
   JournalModel,
   append,
@@ -22,8 +22,8 @@ import {
   contents,
   entry,
   openLog,
-} from "./raft-log-fixture.js";
-import type { OpenLog } from "./raft-log-fixture.js";
+} from "./raft-log-fixture.ts";
+import type { OpenLog } from "./raft-log-fixture.ts";
 
 /** A violation that a run found. The message starts with the rule's name. */
 export class ScheduleError extends Error {}

@@ -1,10 +1,10 @@
 /** A wipe of the Raft log: no old byte stays, and a crash loses nothing that is needed. */
 import { expect, test } from "vitest";
 
-import type { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
-import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { quickDisk, settled } from "../simulated.js";
-import { append, contents, entry, openLog } from "./raft-log-fixture.js";
+import type { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.ts";
+import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.ts";
+import { quickDisk, settled } from "../simulated.ts";
+import { append, contents, entry, openLog } from "./raft-log-fixture.ts";
 
 const hardState = { term: 1, vote: "a" };
 

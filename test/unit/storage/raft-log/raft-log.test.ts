@@ -5,19 +5,19 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { DamageError } from "../../../../src/storage/damage.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { frameKinds } from "../../../../src/storage/frame.js";
+import { DamageError } from "../../../../src/storage/damage.ts";
+import type { Disk } from "../../../../src/storage/disk/disk.ts";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.ts";
+import { frameKinds } from "../../../../src/storage/frame.ts";
 import {
   raftFileName,
   readRaftFileHeader,
   scanRaftFile,
-} from "../../../../src/storage/raft-log/raft-file.js";
-import type { ScannedFile, ScannedFrame } from "../../../../src/storage/raft-log/raft-file.js";
-import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
-import type { DiskCall } from "../../../../src/testing/simulated/disk.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
+} from "../../../../src/storage/raft-log/raft-file.ts";
+import type { ScannedFile, ScannedFrame } from "../../../../src/storage/raft-log/raft-file.ts";
+import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.ts";
+import type { DiskCall } from "../../../../src/testing/simulated/disk.ts";
+import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.ts";
 import {
   JournalModel,
   append,
@@ -27,8 +27,8 @@ import {
   entry,
   openLog,
   smallFiles,
-} from "./raft-log-fixture.js";
-import type { OpenLog } from "./raft-log-fixture.js";
+} from "./raft-log-fixture.ts";
+import type { OpenLog } from "./raft-log-fixture.ts";
 
 async function withDirectory(run: (disk: Disk) => Promise<void>): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "proglog-raft-log-"));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 
-import { listAll } from "../../../../src/storage/bucket/bucket.js";
-import type { ListRequest } from "../../../../src/storage/bucket/bucket.js";
-import { TestCluster } from "../../../../src/testing/index.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.js";
-import { startBucketCluster } from "../../../support/bucket-cluster.js";
+import { listAll } from "../../../../src/storage/bucket/bucket.ts";
+import type { ListRequest } from "../../../../src/storage/bucket/bucket.ts";
+import { TestCluster } from "../../../../src/testing/index.ts";
+import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../../../src/testing/bucket/simulated-bucket.ts";
+import { startBucketCluster } from "../../../support/bucket-cluster.ts";
 
 const { signal } = new AbortController();
 const bytes = [Buffer.from("ab"), Buffer.from("cd")];

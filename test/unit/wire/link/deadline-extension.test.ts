@@ -1,7 +1,7 @@
 /** How far a call's deadline is extended while its connection keeps transferring data. */
 import { expect, test } from "vitest";
 
-import { watchLateCall } from "../../../../src/wire/link/deadline-extension.js";
+import { watchLateCall } from "../../../../src/wire/link/deadline-extension.ts";
 
 test.each([
   ["a quick ping", { clearMs: 100 }, 100],

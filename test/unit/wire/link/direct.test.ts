@@ -8,11 +8,11 @@ import { Client, credentials, Metadata, Server, ServerCredentials, status } from
 import type { ChannelOptions, ServerDuplexStream } from "@grpc/grpc-js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { present } from "../../../../src/common/assert.js";
-import { allowFramed, Framed } from "../../../../src/rpc/server/grpc-internals.js";
-import { transportOf } from "../../../../src/wire/link/client-internals.js";
-import { callDirectly, innermost, serveDirectly } from "../../../../src/wire/link/direct.js";
-import { channelOptions, messageLimits } from "../../../../src/wire/managed-channel.js";
+import { present } from "../../../../src/common/assert.ts";
+import { allowFramed, Framed } from "../../../../src/rpc/server/grpc-internals.ts";
+import { transportOf } from "../../../../src/wire/link/client-internals.ts";
+import { callDirectly, innermost, serveDirectly } from "../../../../src/wire/link/direct.ts";
+import { channelOptions, messageLimits } from "../../../../src/wire/managed-channel.ts";
 
 const path = "/test/Stream";
 const same = (wire: Buffer): Buffer => wire;

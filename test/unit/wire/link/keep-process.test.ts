@@ -1,8 +1,8 @@
 /** When a connection keeps its process alive. */
 import { expect, test, vi } from "vitest";
 
-import { keepProcess } from "../../../../src/wire/link/client-internals.js";
-import { streamInterceptorOf } from "../../../../src/wire/link/stream-interceptor.js";
+import { keepProcess } from "../../../../src/wire/link/client-internals.ts";
+import { streamInterceptorOf } from "../../../../src/wire/link/stream-interceptor.ts";
 
 test("a call takes a reference to its session only after an idle stream has dropped it", () => {
   const session = { remoteSettings: {}, on: vi.fn(), ref: vi.fn(), unref: vi.fn() };

@@ -1,9 +1,9 @@
 /** A watch tells a dead connection from a slow one, and fits the window to the link. */
 import { expect, test } from "vitest";
 
-import { LinkWatch } from "../../../../src/wire/link/link-watch.js";
-import type { LinkRules } from "../../../../src/wire/link/link-watch.js";
-import { manualClock } from "../../storage/simulated.js";
+import { LinkWatch } from "../../../../src/wire/link/link-watch.ts";
+import type { LinkRules } from "../../../../src/wire/link/link-watch.ts";
+import { manualClock } from "../../storage/simulated.ts";
 
 const mebibyte = 2 ** 20;
 

@@ -6,11 +6,11 @@ import type { AddressInfo } from "node:net";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openProduceBatch } from "../../../../src/client/grpc/channel.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { credentialsWith } from "../../../../src/wire/credentials.js";
-import { NodeConnection } from "../../../../src/wire/node-connection.js";
-import { until } from "../../../support/cluster/poll.js";
+import { openProduceBatch } from "../../../../src/client/grpc/channel.ts";
+import { systemClock } from "../../../../src/common/system.ts";
+import { credentialsWith } from "../../../../src/wire/credentials.ts";
+import { NodeConnection } from "../../../../src/wire/node-connection.ts";
+import { until } from "../../../support/cluster/poll.ts";
 
 type Serve = (stream: ServerHttp2Stream) => void;
 

@@ -5,7 +5,7 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 
-import { UsageError } from "../../../../common/usage-error.js";
+import { UsageError } from "../../../../common/usage-error.ts";
 
 /** Linux reads no more of a script's first line. */
 const firstLineBytesMax = 256;

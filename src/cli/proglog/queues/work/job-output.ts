@@ -6,7 +6,7 @@
  */
 import { StringDecoder } from "node:string_decoder";
 
-import type { SharedOutput } from "./shared-output.js";
+import type { SharedOutput } from "./shared-output.ts";
 
 type Chunks = AsyncIterable<Buffer>;
 

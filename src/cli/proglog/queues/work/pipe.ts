@@ -6,9 +6,9 @@
  */
 import type { Readable } from "node:stream";
 
-import { nextTurn } from "../../../../common/callbacks.js";
-import { sleep } from "../../../../common/clock.js";
-import type { Clock } from "../../../../common/clock.js";
+import { nextTurn } from "../../../../common/callbacks.ts";
+import { sleep } from "../../../../common/clock.ts";
+import type { Clock } from "../../../../common/clock.ts";
 
 const stepMs = 50;
 /** Ends the wait for a child that prints without a pause. */

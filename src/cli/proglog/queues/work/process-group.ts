@@ -9,12 +9,12 @@ import { spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 
-import { sleep } from "../../../../common/clock.js";
-import type { Clock } from "../../../../common/clock.js";
-import { Pipe } from "./pipe.js";
-import { groupsIn, sharedProcessTable } from "./process-table.js";
-import type { ProcessTable } from "./process-table.js";
-import { spawnWithInput } from "./spawn-with-input.js";
+import { sleep } from "../../../../common/clock.ts";
+import type { Clock } from "../../../../common/clock.ts";
+import { Pipe } from "./pipe.ts";
+import { groupsIn, sharedProcessTable } from "./process-table.ts";
+import type { ProcessTable } from "./process-table.ts";
+import { spawnWithInput } from "./spawn-with-input.ts";
 
 const times = {
   /** After a program has succeeded, a child such as `gzip` may still be passing on its output. */

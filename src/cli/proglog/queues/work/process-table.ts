@@ -4,8 +4,8 @@
  */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
-import { nextTurn } from "../../../../common/callbacks.js";
-import type { Clock } from "../../../../common/clock.js";
+import { nextTurn } from "../../../../common/callbacks.ts";
+import type { Clock } from "../../../../common/clock.ts";
 
 export type ProcessTable = readonly Readonly<
   Record<"id" | "parent" | "group" | "session", number>

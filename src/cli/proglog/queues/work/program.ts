@@ -4,14 +4,14 @@
  * Invariants: the program's environment has none of the worker's credentials. A job doesn't lose an
  * attempt if the program can't be started. No job is done before its output is written.
  */
-import { GiveUp } from "../../../../client/core/queues/job.js";
-import { onAbort } from "../../../../common/abort.js";
-import type { Session } from "../../command.js";
-import { lostInterpreter, refuseMissing } from "./executable.js";
-import { ErrorText, keep, passBytes, passLines, resultBytesMax } from "./job-output.js";
-import { ProcessGroup } from "./process-group.js";
-import { processTable } from "./process-table.js";
-import type { SharedOutputs } from "./shared-output.js";
+import { GiveUp } from "../../../../client/core/queues/job.ts";
+import { onAbort } from "../../../../common/abort.ts";
+import type { Session } from "../../command.ts";
+import { lostInterpreter, refuseMissing } from "./executable.ts";
+import { ErrorText, keep, passBytes, passLines, resultBytesMax } from "./job-output.ts";
+import { ProcessGroup } from "./process-group.ts";
+import { processTable } from "./process-table.ts";
+import type { SharedOutputs } from "./shared-output.ts";
 
 /** How long the last output of a stopped program may wait for its reader. */
 const lastOutputMs = 1000;

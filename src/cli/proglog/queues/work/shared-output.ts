@@ -6,10 +6,10 @@
  */
 import { fstatSync } from "node:fs";
 
-import { unlessAborted } from "../../../../common/abort.js";
-import { Semaphore } from "../../../../common/semaphore.js";
-import { escapeLines } from "../../../terminal-text.js";
-import type { ProglogContext } from "../../process-context.js";
+import { unlessAborted } from "../../../../common/abort.ts";
+import { Semaphore } from "../../../../common/semaphore.ts";
+import { escapeLines } from "../../../terminal-text.ts";
+import type { ProglogContext } from "../../process-context.ts";
 
 type Write = (chunk: Buffer, done: (error?: Error | null) => void) => unknown;
 

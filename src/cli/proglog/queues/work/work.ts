@@ -2,21 +2,21 @@
  * `proglog queues work`: a worker that runs a program for each job (ADR-0095).
  * The first signal closes it as `worker.close()` does, and it then ends with the exit code 0.
  */
-import type { RunningWorker } from "../../../../client/core/queues/worker.js";
-import { onAbort } from "../../../../common/abort.js";
-import { queueRanges } from "../../../../common/api/queues/queues.js";
-import { sleep } from "../../../../common/clock.js";
-import { ProglogError } from "../../../../common/errors.js";
-import { UsageError } from "../../../../common/usage-error.js";
-import type { SplitArguments } from "../../../proglog-node/node-flags.js";
-import type { RunCommand, Session } from "../../command.js";
-import { errorLineOf } from "../../error-line.js";
-import { exitCodes } from "../../exit-codes.js";
-import { durationOf, integerOf, isOn, textFlag, textOf, textsOf } from "../../flags.js";
-import { notePartition } from "../../kafka/partition-notes.js";
-import { Program } from "./program.js";
-import { sharedOutputsOf } from "./shared-output.js";
-import type { SharedOutputs } from "./shared-output.js";
+import type { RunningWorker } from "../../../../client/core/queues/worker.ts";
+import { onAbort } from "../../../../common/abort.ts";
+import { queueRanges } from "../../../../common/api/queues/queues.ts";
+import { sleep } from "../../../../common/clock.ts";
+import { ProglogError } from "../../../../common/errors.ts";
+import { UsageError } from "../../../../common/usage-error.ts";
+import type { SplitArguments } from "../../../proglog-node/node-flags.ts";
+import type { RunCommand, Session } from "../../command.ts";
+import { errorLineOf } from "../../error-line.ts";
+import { exitCodes } from "../../exit-codes.ts";
+import { durationOf, integerOf, isOn, textFlag, textOf, textsOf } from "../../flags.ts";
+import { notePartition } from "../../kafka/partition-notes.ts";
+import { Program } from "./program.ts";
+import { sharedOutputsOf } from "./shared-output.ts";
+import type { SharedOutputs } from "./shared-output.ts";
 
 export const workFlags = {
   concurrency: { ...textFlag, describe: "work: jobs to run concurrently; default 1" },

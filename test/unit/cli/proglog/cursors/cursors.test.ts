@@ -3,9 +3,9 @@ import { PassThrough } from "node:stream";
 
 import { expect, test } from "vitest";
 
-import { runProglog } from "../../../../../src/cli/proglog/command-line.js";
-import { groupWorld } from "../../../client/cursors/group-world.js";
-import { surroundingsOf } from "../run-with.js";
+import { runProglog } from "../../../../../src/cli/proglog/command-line.ts";
+import { groupWorld } from "../../../client/cursors/group-world.ts";
+import { surroundingsOf } from "../run-with.ts";
 
 async function start() {
   const world = await groupWorld();

@@ -3,10 +3,10 @@ import { PassThrough, Writable } from "node:stream";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { runProglog } from "../../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.js";
-import { TestCluster } from "../../../../../src/testing/index.js";
-import { surroundingsOf } from "../run-with.js";
+import { runProglog } from "../../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.ts";
+import { TestCluster } from "../../../../../src/testing/index.ts";
+import { surroundingsOf } from "../run-with.ts";
 
 /** With its line break, each has 64 bytes. So 64 of them fill a write. */
 const values = Array.from({ length: 1000 }, (_, at) => String(at).padStart(63));

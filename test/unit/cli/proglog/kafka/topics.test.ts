@@ -3,15 +3,15 @@ import { PassThrough } from "node:stream";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { runProglog } from "../../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.js";
-import { partitionName } from "../../../../../src/common/api/log-description.js";
-import type { GroupDescription, GroupSummary } from "../../../../../src/common/api/kafka/topics.js";
-import { LogScope } from "../../../../../src/security/log-scope.js";
-import { TestCluster } from "../../../../../src/testing/index.js";
-import { drained } from "../../../../support/drained.js";
-import { anybody } from "../../../service/calls.js";
-import { surroundingsOf } from "../run-with.js";
+import { runProglog } from "../../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.ts";
+import { partitionName } from "../../../../../src/common/api/log-description.ts";
+import type { GroupDescription, GroupSummary } from "../../../../../src/common/api/kafka/topics.ts";
+import { LogScope } from "../../../../../src/security/log-scope.ts";
+import { TestCluster } from "../../../../../src/testing/index.ts";
+import { drained } from "../../../../support/drained.ts";
+import { anybody } from "../../../service/calls.ts";
+import { surroundingsOf } from "../run-with.ts";
 
 let cluster: TestCluster;
 const quiet = { onWarning: () => undefined };

@@ -3,13 +3,13 @@ import { PassThrough } from "node:stream";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { runProglog } from "../../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.js";
-import { everyLog } from "../../../../../src/security/log-scope.js";
-import { TestCluster } from "../../../../../src/testing/index.js";
-import { coreOf } from "../../../service/cleaning/world.js";
-import { surroundingsOf } from "../run-with.js";
-import type { Ended } from "../run-with.js";
+import { runProglog } from "../../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.ts";
+import { everyLog } from "../../../../../src/security/log-scope.ts";
+import { TestCluster } from "../../../../../src/testing/index.ts";
+import { coreOf } from "../../../service/cleaning/world.ts";
+import { surroundingsOf } from "../run-with.ts";
+import type { Ended } from "../run-with.ts";
 
 let cluster: TestCluster;
 /** More than a page has. */

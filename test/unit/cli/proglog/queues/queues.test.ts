@@ -3,13 +3,13 @@ import { PassThrough } from "node:stream";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { runProglog } from "../../../../../src/cli/proglog/command-line.js";
-import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.js";
-import { GiveUp } from "../../../../../src/index.js";
-import { TestCluster } from "../../../../../src/testing/index.js";
-import { drained } from "../../../../support/drained.js";
-import { surroundingsOf } from "../run-with.js";
-import type { Ended } from "../run-with.js";
+import { runProglog } from "../../../../../src/cli/proglog/command-line.ts";
+import { exitCodes } from "../../../../../src/cli/proglog/exit-codes.ts";
+import { GiveUp } from "../../../../../src/index.ts";
+import { TestCluster } from "../../../../../src/testing/index.ts";
+import { drained } from "../../../../support/drained.ts";
+import { surroundingsOf } from "../run-with.ts";
+import type { Ended } from "../run-with.ts";
 
 let cluster: TestCluster;
 

@@ -16,14 +16,14 @@ import { Readable } from "node:stream";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import type { Session } from "../../../../../src/cli/proglog/command.js";
-import { refuseMissing } from "../../../../../src/cli/proglog/queues/work/executable.js";
-import { passLines } from "../../../../../src/cli/proglog/queues/work/job-output.js";
-import { Program } from "../../../../../src/cli/proglog/queues/work/program.js";
-import { sharedOutputsOf } from "../../../../../src/cli/proglog/queues/work/shared-output.js";
-import { systemClock as clock } from "../../../../../src/common/system.js";
-import { read } from "../../../../repo/tidy/tree.js";
-import { until } from "../../../../support/cluster/poll.js";
+import type { Session } from "../../../../../src/cli/proglog/command.ts";
+import { refuseMissing } from "../../../../../src/cli/proglog/queues/work/executable.ts";
+import { passLines } from "../../../../../src/cli/proglog/queues/work/job-output.ts";
+import { Program } from "../../../../../src/cli/proglog/queues/work/program.ts";
+import { sharedOutputsOf } from "../../../../../src/cli/proglog/queues/work/shared-output.ts";
+import { systemClock as clock } from "../../../../../src/common/system.ts";
+import { read } from "../../../../repo/tidy/tree.ts";
+import { until } from "../../../../support/cluster/poll.ts";
 
 const isLinux = process.platform === "linux";
 const secrets = { token: "0123456789abcdef", tlsKey: "the key" };

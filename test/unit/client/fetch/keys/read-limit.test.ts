@@ -1,8 +1,8 @@
 /** How many reads of keys an `HttpClient` has in flight, and how long the others wait. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import type { HttpLog } from "../../../../../src/client/fetch/log.js";
-import { manualHttp } from "../manual-http.js";
+import type { HttpLog } from "../../../../../src/client/fetch/log.ts";
+import { manualHttp } from "../manual-http.ts";
 
 /** Starts reads of keys that never get an answer. @returns The paths of their requests. */
 function start(headers: Record<string, string> = {}) {

@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
 
-import { partsOf } from "../../../../../src/client/core/log-base.js";
-import { HttpClient } from "../../../../../src/client/http.js";
-import { json, startNode } from "../../../../../src/index.js";
-import type { Client, EmbeddedNode } from "../../../../../src/index.js";
-import { refusedWith } from "../../../../support/refused.js";
-import { all } from "../../queues/cluster.js";
+import { partsOf } from "../../../../../src/client/core/log-base.ts";
+import { HttpClient } from "../../../../../src/client/http.ts";
+import { json, startNode } from "../../../../../src/index.ts";
+import type { Client, EmbeddedNode } from "../../../../../src/index.ts";
+import { refusedWith } from "../../../../support/refused.ts";
+import { all } from "../../queues/cluster.ts";
 
 const patience = { timeout: 30_000, interval: 5 };
 let directory: string;

@@ -6,40 +6,40 @@ import { crc32 } from "node:zlib";
 
 import { expect } from "vitest";
 
-import { encodeRecords } from "../../../../../src/common/record.js";
-import type { Entry } from "../../../../../src/raft/index.js";
-import { encodeEntries } from "../../../../../src/replica/entry-frame.js";
-import { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.js";
-import { sparesDirectory } from "../../../../../src/restore/bucket/missing-files.js";
-import { restoreFromBucket } from "../../../../../src/restore/bucket/restore-from-bucket.js";
-import type { BucketRestoreParts } from "../../../../../src/restore/bucket/restore-from-bucket.js";
-import { Replay } from "../../../../../src/restore/replay.js";
-import type { BucketChange } from "../../../../../src/state-machine/bucket/table.js";
-import { encodeCommand, encodeParts } from "../../../../../src/state-machine/command.js";
-import { BackupWriter } from "../../../../../src/storage/backup-file.js";
+import { encodeRecords } from "../../../../../src/common/record.ts";
+import type { Entry } from "../../../../../src/raft/index.ts";
+import { encodeEntries } from "../../../../../src/replica/entry-frame.ts";
+import { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.ts";
+import { sparesDirectory } from "../../../../../src/restore/bucket/missing-files.ts";
+import { restoreFromBucket } from "../../../../../src/restore/bucket/restore-from-bucket.ts";
+import type { BucketRestoreParts } from "../../../../../src/restore/bucket/restore-from-bucket.ts";
+import { Replay } from "../../../../../src/restore/replay.ts";
+import type { BucketChange } from "../../../../../src/state-machine/bucket/table.ts";
+import { encodeCommand, encodeParts } from "../../../../../src/state-machine/command.ts";
+import { BackupWriter } from "../../../../../src/storage/backup-file.ts";
 import {
   baseName,
   journalName,
   segmentObjectName,
   withChecksum,
-} from "../../../../../src/storage/bucket/objects.js";
-import { buildSegmentObject } from "../../../../../src/storage/bucket/segment-object.js";
-import { checkpointTexts } from "../../../../../src/storage/checkpoint/checkpoint-text.js";
+} from "../../../../../src/storage/bucket/objects.ts";
+import { buildSegmentObject } from "../../../../../src/storage/bucket/segment-object.ts";
+import { checkpointTexts } from "../../../../../src/storage/checkpoint/checkpoint-text.ts";
 import {
   emptyCheckpoint,
   formatVersionMax,
-} from "../../../../../src/storage/checkpoint/checkpoint.js";
-import type { Checkpoint } from "../../../../../src/storage/checkpoint/checkpoint.js";
-import { segmentPath } from "../../../../../src/storage/commit-log/segment.js";
-import type { SegmentRef } from "../../../../../src/storage/commit-log/segment.js";
-import { readWholeFile } from "../../../../../src/storage/disk/disk.js";
-import { frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
-import { readIdentity } from "../../../../../src/storage/identity.js";
-import { narrowKeys } from "../../../../../src/storage/keys/key-width.js";
-import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
-import { SimulatedCheckpoints } from "../../../../../src/testing/simulated/checkpoints.js";
-import { manualClock, quickDisk } from "../../../storage/simulated.js";
+} from "../../../../../src/storage/checkpoint/checkpoint.ts";
+import type { Checkpoint } from "../../../../../src/storage/checkpoint/checkpoint.ts";
+import { segmentPath } from "../../../../../src/storage/commit-log/segment.ts";
+import type { SegmentRef } from "../../../../../src/storage/commit-log/segment.ts";
+import { readWholeFile } from "../../../../../src/storage/disk/disk.ts";
+import { frameKinds, stampSlot } from "../../../../../src/storage/frame.ts";
+import { readIdentity } from "../../../../../src/storage/identity.ts";
+import { narrowKeys } from "../../../../../src/storage/keys/key-width.ts";
+import { SeededRandom } from "../../../../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.ts";
+import { SimulatedCheckpoints } from "../../../../../src/testing/simulated/checkpoints.ts";
+import { manualClock, quickDisk } from "../../../storage/simulated.ts";
 
 export const clusterId = "00000000-0000-4000-8000-00000000000c";
 export const minuteMs = 60_000;

@@ -1,16 +1,16 @@
 /** Restores and checks that meet several faults at once, or objects in other locations. */
 import { expect, test } from "vitest";
 
-import { present } from "../../../../../src/common/assert.js";
-import { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.js";
-import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.js";
-import { forgetCluster } from "../../../../../src/restore/bucket/forget-cluster.js";
-import { downloadMissing } from "../../../../../src/restore/bucket/missing-files.js";
-import { removeCountMax } from "../../../../../src/storage/bucket/bucket.js";
-import { DamageError } from "../../../../../src/storage/damage.js";
-import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
-import { quickDisk } from "../../../storage/simulated.js";
-import { clusterId, firstState, indexesOf, startBackup } from "./backup-fixture.js";
+import { present } from "../../../../../src/common/assert.ts";
+import { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.ts";
+import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.ts";
+import { forgetCluster } from "../../../../../src/restore/bucket/forget-cluster.ts";
+import { downloadMissing } from "../../../../../src/restore/bucket/missing-files.ts";
+import { removeCountMax } from "../../../../../src/storage/bucket/bucket.ts";
+import { DamageError } from "../../../../../src/storage/damage.ts";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.ts";
+import { quickDisk } from "../../../storage/simulated.ts";
+import { clusterId, firstState, indexesOf, startBackup } from "./backup-fixture.ts";
 
 test.each([
   [0, 1, false],

@@ -1,14 +1,14 @@
 /** When a command takes failed reads for damage, and how much work it starts at once. */
 import { expect, test, vi } from "vitest";
 
-import { prefetch } from "../../../../../src/restore/bucket/prefetch.js";
+import { prefetch } from "../../../../../src/restore/bucket/prefetch.ts";
 import {
   BucketError,
   BusyStore,
   StaleCredentials,
-} from "../../../../../src/storage/bucket/bucket.js";
-import { settled } from "../../../storage/simulated.js";
-import { indexesOf, startBackup } from "./backup-fixture.js";
+} from "../../../../../src/storage/bucket/bucket.ts";
+import { settled } from "../../../storage/simulated.ts";
+import { indexesOf, startBackup } from "./backup-fixture.ts";
 
 const down = new BucketError("unavailable", "down");
 const busy = new BusyStore("busy");

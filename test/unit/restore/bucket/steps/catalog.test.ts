@@ -3,19 +3,19 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { present } from "../../../../../src/common/assert.js";
-import { catalogOf, chooseCluster } from "../../../../../src/restore/bucket/backup-catalog.js";
-import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.js";
-import { describeCluster } from "../../../../../src/restore/bucket/describe-cluster.js";
-import { forgetCluster } from "../../../../../src/restore/bucket/forget-cluster.js";
-import { downloadMissing, setAside } from "../../../../../src/restore/bucket/missing-files.js";
-import { encodeCommand } from "../../../../../src/state-machine/command.js";
-import { segmentObjectName } from "../../../../../src/storage/bucket/objects.js";
-import { logDirectory, segmentPath } from "../../../../../src/storage/commit-log/segment.js";
-import { readWholeFile, replaceFile } from "../../../../../src/storage/disk/disk.js";
-import { frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
-import { quickDisk } from "../../../storage/simulated.js";
-import { changeAt, clusterId, minuteMs, recordAt, startBackup } from "./backup-fixture.js";
+import { present } from "../../../../../src/common/assert.ts";
+import { catalogOf, chooseCluster } from "../../../../../src/restore/bucket/backup-catalog.ts";
+import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.ts";
+import { describeCluster } from "../../../../../src/restore/bucket/describe-cluster.ts";
+import { forgetCluster } from "../../../../../src/restore/bucket/forget-cluster.ts";
+import { downloadMissing, setAside } from "../../../../../src/restore/bucket/missing-files.ts";
+import { encodeCommand } from "../../../../../src/state-machine/command.ts";
+import { segmentObjectName } from "../../../../../src/storage/bucket/objects.ts";
+import { logDirectory, segmentPath } from "../../../../../src/storage/commit-log/segment.ts";
+import { readWholeFile, replaceFile } from "../../../../../src/storage/disk/disk.ts";
+import { frameKinds, stampSlot } from "../../../../../src/storage/frame.ts";
+import { quickDisk } from "../../../storage/simulated.ts";
+import { changeAt, clusterId, minuteMs, recordAt, startBackup } from "./backup-fixture.ts";
 
 test("only a folder with a cluster's id can be chosen, and forgetting it spares the others", async () => {
   const { calls, store, journal } = startBackup();

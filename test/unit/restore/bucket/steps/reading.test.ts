@@ -1,21 +1,21 @@
 /** How the commands read a backup: its journal, its histories, and what it lacks. */
 import { describe, expect, test } from "vitest";
 
-import type { Entry } from "../../../../../src/raft/index.js";
-import { encodeEntries } from "../../../../../src/replica/entry-frame.js";
-import { catalogOf } from "../../../../../src/restore/bucket/backup-catalog.js";
-import type { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.js";
-import { checkedBytesMax, objectOf } from "../../../../../src/restore/bucket/bucket-calls.js";
-import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.js";
-import { describeCluster } from "../../../../../src/restore/bucket/describe-cluster.js";
-import { isForeignBase, isInFork } from "../../../../../src/restore/bucket/forks.js";
-import { entriesIn, journalFromEntry } from "../../../../../src/restore/bucket/journal-reader.js";
-import { Lineage } from "../../../../../src/restore/bucket/lineage.js";
-import { journalName } from "../../../../../src/storage/bucket/objects.js";
-import { withParent } from "../../../../../src/storage/bucket/writers.js";
-import type { Parent } from "../../../../../src/storage/bucket/writers.js";
-import { DamageError } from "../../../../../src/storage/damage.js";
-import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
+import type { Entry } from "../../../../../src/raft/index.ts";
+import { encodeEntries } from "../../../../../src/replica/entry-frame.ts";
+import { catalogOf } from "../../../../../src/restore/bucket/backup-catalog.ts";
+import type { BucketCalls } from "../../../../../src/restore/bucket/bucket-calls.ts";
+import { checkedBytesMax, objectOf } from "../../../../../src/restore/bucket/bucket-calls.ts";
+import { checkBucket } from "../../../../../src/restore/bucket/check-bucket.ts";
+import { describeCluster } from "../../../../../src/restore/bucket/describe-cluster.ts";
+import { isForeignBase, isInFork } from "../../../../../src/restore/bucket/forks.ts";
+import { entriesIn, journalFromEntry } from "../../../../../src/restore/bucket/journal-reader.ts";
+import { Lineage } from "../../../../../src/restore/bucket/lineage.ts";
+import { journalName } from "../../../../../src/storage/bucket/objects.ts";
+import { withParent } from "../../../../../src/storage/bucket/writers.ts";
+import type { Parent } from "../../../../../src/storage/bucket/writers.ts";
+import { DamageError } from "../../../../../src/storage/damage.ts";
+import { SeededRandom } from "../../../../../src/testing/seeded-random.ts";
 import {
   changeAt,
   clusterId,
@@ -24,7 +24,7 @@ import {
   minuteMs,
   recordAt,
   startBackup,
-} from "./backup-fixture.js";
+} from "./backup-fixture.ts";
 
 test("a journal gives each entry of its intact objects once, and holes for the others", async () => {
   for (let seed = 0; seed < 150; seed += 1) {

@@ -1,10 +1,10 @@
 /** The exact entry at which a restore ends, and the erasures that it repeats. */
 import { describe, expect, test } from "vitest";
 
-import { catalogOf, UnreachableTime } from "../../../../../src/restore/bucket/backup-catalog.js";
-import { LaterErasures } from "../../../../../src/restore/bucket/later-erasures.js";
-import type { Replay } from "../../../../../src/restore/replay.js";
-import { clusterId, indexesOf, minuteMs, recordAt, startBackup } from "./backup-fixture.js";
+import { catalogOf, UnreachableTime } from "../../../../../src/restore/bucket/backup-catalog.ts";
+import { LaterErasures } from "../../../../../src/restore/bucket/later-erasures.ts";
+import type { Replay } from "../../../../../src/restore/replay.ts";
+import { clusterId, indexesOf, minuteMs, recordAt, startBackup } from "./backup-fixture.ts";
 
 const erasureAt = (index: number) => recordAt(index, { erases: true });
 

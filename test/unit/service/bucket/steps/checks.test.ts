@@ -1,14 +1,14 @@
 /** How a leader finds bad objects, and what it notes about each kind. */
 import { describe, expect, test, vi } from "vitest";
 
-import { FailedReads } from "../../../../../src/service/bucket/failed-reads.js";
-import { ForeignObjects } from "../../../../../src/service/bucket/foreign-objects.js";
-import { ObjectRepair } from "../../../../../src/service/bucket/object-repair.js";
-import { ReadBack } from "../../../../../src/service/bucket/read-back.js";
-import { scanBucket } from "../../../../../src/service/bucket/scan.js";
-import { readRange, verify } from "../../../../../src/service/bucket/verify-object.js";
-import { baseName } from "../../../../../src/storage/bucket/objects.js";
-import type { BucketNotes } from "../../../../../src/storage/checkpoint/checkpoint.js";
+import { FailedReads } from "../../../../../src/service/bucket/failed-reads.ts";
+import { ForeignObjects } from "../../../../../src/service/bucket/foreign-objects.ts";
+import { ObjectRepair } from "../../../../../src/service/bucket/object-repair.ts";
+import { ReadBack } from "../../../../../src/service/bucket/read-back.ts";
+import { scanBucket } from "../../../../../src/service/bucket/scan.ts";
+import { readRange, verify } from "../../../../../src/service/bucket/verify-object.ts";
+import { baseName } from "../../../../../src/storage/bucket/objects.ts";
+import type { BucketNotes } from "../../../../../src/storage/checkpoint/checkpoint.ts";
 import {
   entriesName,
   evictedAt,
@@ -19,8 +19,8 @@ import {
   oldBase,
   startTerm,
   writerIds,
-} from "./term-fixture.js";
-import type { Given } from "./term-fixture.js";
+} from "./term-fixture.ts";
+import type { Given } from "./term-fixture.ts";
 
 const name = nameAt(0);
 const retired = [{ name, index: 70, atMs: 0 }];

@@ -1,22 +1,22 @@
 /** What a sweep and an expiry delete, at the exact entries and times at which that changes. */
 import { describe, expect, test, vi } from "vitest";
 
-import { BackupRetention } from "../../../../../src/service/bucket/backup-retention.js";
-import { oldestNeeded } from "../../../../../src/service/bucket/bases.js";
-import { Deletion } from "../../../../../src/service/bucket/deletion.js";
-import { mayBeInBackup } from "../../../../../src/service/bucket/last-copies.js";
+import { BackupRetention } from "../../../../../src/service/bucket/backup-retention.ts";
+import { oldestNeeded } from "../../../../../src/service/bucket/bases.ts";
+import { Deletion } from "../../../../../src/service/bucket/deletion.ts";
+import { mayBeInBackup } from "../../../../../src/service/bucket/last-copies.ts";
 import {
   orphanStatusOf,
   withDuplicates,
-} from "../../../../../src/service/bucket/orphaned-objects.js";
-import { scanBucket } from "../../../../../src/service/bucket/scan.js";
-import type { BucketScan } from "../../../../../src/service/bucket/scan.js";
-import { BucketError, KeptObjects } from "../../../../../src/storage/bucket/bucket.js";
-import { baseName, markerName } from "../../../../../src/storage/bucket/objects.js";
-import { Inventory } from "../../../../../src/storage/bucket/restore-plan.js";
-import { withMark } from "../../../../../src/storage/bucket/writers.js";
-import type { BucketNotes } from "../../../../../src/storage/checkpoint/checkpoint.js";
-import { settled } from "../../../storage/simulated.js";
+} from "../../../../../src/service/bucket/orphaned-objects.ts";
+import { scanBucket } from "../../../../../src/service/bucket/scan.ts";
+import type { BucketScan } from "../../../../../src/service/bucket/scan.ts";
+import { BucketError, KeptObjects } from "../../../../../src/storage/bucket/bucket.ts";
+import { baseName, markerName } from "../../../../../src/storage/bucket/objects.ts";
+import { Inventory } from "../../../../../src/storage/bucket/restore-plan.ts";
+import { withMark } from "../../../../../src/storage/bucket/writers.ts";
+import type { BucketNotes } from "../../../../../src/storage/checkpoint/checkpoint.ts";
+import { settled } from "../../../storage/simulated.ts";
 import {
   entriesName,
   evictedAt,
@@ -28,8 +28,8 @@ import {
   oldBase,
   startTerm,
   writerIds,
-} from "./term-fixture.js";
-import type { Given } from "./term-fixture.js";
+} from "./term-fixture.ts";
+import type { Given } from "./term-fixture.ts";
 
 const dueMs = nowMs - limits.retiredMs;
 const row = { name: nameAt(0), index: 20, atMs: dueMs };

@@ -1,17 +1,17 @@
 /** What a leader concludes if a read fails, an entry has no effect, or its work has ended. */
 import { describe, expect, test, vi } from "vitest";
 
-import type { Replica } from "../../../../../src/replica/replica.js";
-import { BucketClient } from "../../../../../src/service/bucket/bucket-client.js";
-import { NodeBucket } from "../../../../../src/service/bucket/node-bucket.js";
-import { ObjectRepair } from "../../../../../src/service/bucket/object-repair.js";
-import { ReadBack } from "../../../../../src/service/bucket/read-back.js";
-import { readRange } from "../../../../../src/service/bucket/verify-object.js";
-import { baseName } from "../../../../../src/storage/bucket/objects.js";
-import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
-import { refusedWith } from "../../../../support/refused.js";
-import { quickDisk } from "../../../storage/simulated.js";
-import { entriesName, localAt, nameAt, newBase, startTerm } from "./term-fixture.js";
+import type { Replica } from "../../../../../src/replica/replica.ts";
+import { BucketClient } from "../../../../../src/service/bucket/bucket-client.ts";
+import { NodeBucket } from "../../../../../src/service/bucket/node-bucket.ts";
+import { ObjectRepair } from "../../../../../src/service/bucket/object-repair.ts";
+import { ReadBack } from "../../../../../src/service/bucket/read-back.ts";
+import { readRange } from "../../../../../src/service/bucket/verify-object.ts";
+import { baseName } from "../../../../../src/storage/bucket/objects.ts";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.ts";
+import { refusedWith } from "../../../../support/refused.ts";
+import { quickDisk } from "../../../storage/simulated.ts";
+import { entriesName, localAt, nameAt, newBase, startTerm } from "./term-fixture.ts";
 
 describe("the journal", () => {
   test.each(["lost", "refused", "down"] as const)(

@@ -1,10 +1,10 @@
 /** When a node lets each part of its work with the bucket run, and what it tells its callers. */
 import { expect, test, vi } from "vitest";
 
-import { present } from "../../../../../src/common/assert.js";
-import { NodeBucket } from "../../../../../src/service/bucket/node-bucket.js";
-import type { NodeBucketParts } from "../../../../../src/service/bucket/node-bucket.js";
-import { withMark } from "../../../../../src/storage/bucket/writers.js";
+import { present } from "../../../../../src/common/assert.ts";
+import { NodeBucket } from "../../../../../src/service/bucket/node-bucket.ts";
+import type { NodeBucketParts } from "../../../../../src/service/bucket/node-bucket.ts";
+import { withMark } from "../../../../../src/storage/bucket/writers.ts";
 import {
   entriesName,
   evictedAt,
@@ -17,8 +17,8 @@ import {
   plainBytes,
   startTerm,
   writerIds,
-} from "./term-fixture.js";
-import type { Given } from "./term-fixture.js";
+} from "./term-fixture.ts";
+import type { Given } from "./term-fixture.ts";
 
 const address = "s3://simulated/proglog";
 const keepMs = 1e9;

@@ -6,44 +6,44 @@ import { crc32 } from "node:zlib";
 
 import { vi } from "vitest";
 
-import { present } from "../../../../../src/common/assert.js";
-import { encodeRecords } from "../../../../../src/common/record.js";
-import { finish } from "../../../../../src/common/work-budget.js";
-import type { Steps } from "../../../../../src/common/work-budget.js";
-import { silentLogger } from "../../../../../src/observability/logger.js";
-import type { Replica } from "../../../../../src/replica/replica.js";
-import type { BasesParts } from "../../../../../src/service/bucket/bases.js";
-import { BucketClient } from "../../../../../src/service/bucket/bucket-client.js";
-import { Journal } from "../../../../../src/service/bucket/journal.js";
-import { bucketLimits } from "../../../../../src/service/bucket/limits.js";
-import { Notes } from "../../../../../src/service/bucket/notes.js";
-import { Offloading } from "../../../../../src/service/bucket/offloading.js";
-import { stateOf } from "../../../../../src/service/bucket/term.js";
-import { BucketTable } from "../../../../../src/state-machine/bucket/table.js";
-import type { BucketChange } from "../../../../../src/state-machine/bucket/table.js";
-import { encodeCommand, encodeParts } from "../../../../../src/state-machine/command.js";
+import { present } from "../../../../../src/common/assert.ts";
+import { encodeRecords } from "../../../../../src/common/record.ts";
+import { finish } from "../../../../../src/common/work-budget.ts";
+import type { Steps } from "../../../../../src/common/work-budget.ts";
+import { silentLogger } from "../../../../../src/observability/logger.ts";
+import type { Replica } from "../../../../../src/replica/replica.ts";
+import type { BasesParts } from "../../../../../src/service/bucket/bases.ts";
+import { BucketClient } from "../../../../../src/service/bucket/bucket-client.ts";
+import { Journal } from "../../../../../src/service/bucket/journal.ts";
+import { bucketLimits } from "../../../../../src/service/bucket/limits.ts";
+import { Notes } from "../../../../../src/service/bucket/notes.ts";
+import { Offloading } from "../../../../../src/service/bucket/offloading.ts";
+import { stateOf } from "../../../../../src/service/bucket/term.ts";
+import { BucketTable } from "../../../../../src/state-machine/bucket/table.ts";
+import type { BucketChange } from "../../../../../src/state-machine/bucket/table.ts";
+import { encodeCommand, encodeParts } from "../../../../../src/state-machine/command.ts";
 import {
   baseName,
   journalName,
   journalRangeOf,
   segmentObjectName,
   withChecksum,
-} from "../../../../../src/storage/bucket/objects.js";
-import { newWriterId, withMark } from "../../../../../src/storage/bucket/writers.js";
-import { emptyCheckpoint } from "../../../../../src/storage/checkpoint/checkpoint.js";
+} from "../../../../../src/storage/bucket/objects.ts";
+import { newWriterId, withMark } from "../../../../../src/storage/bucket/writers.ts";
+import { emptyCheckpoint } from "../../../../../src/storage/checkpoint/checkpoint.ts";
 import type {
   BucketNotes,
   BucketState,
   Checkpoint,
   DefaultRetention,
-} from "../../../../../src/storage/checkpoint/checkpoint.js";
-import type { RetiredRow } from "../../../../../src/storage/checkpoint/rows.js";
-import type { StoredRef } from "../../../../../src/storage/commit-log/bucket/remote-segments.js";
-import type { SegmentId, SegmentRef } from "../../../../../src/storage/commit-log/segment.js";
-import { frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
-import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
-import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.js";
-import { manualClock, settled } from "../../../storage/simulated.js";
+} from "../../../../../src/storage/checkpoint/checkpoint.ts";
+import type { RetiredRow } from "../../../../../src/storage/checkpoint/rows.ts";
+import type { StoredRef } from "../../../../../src/storage/commit-log/bucket/remote-segments.ts";
+import type { SegmentId, SegmentRef } from "../../../../../src/storage/commit-log/segment.ts";
+import { frameKinds, stampSlot } from "../../../../../src/storage/frame.ts";
+import { SeededRandom } from "../../../../../src/testing/seeded-random.ts";
+import { SimulatedStore } from "../../../../../src/testing/bucket/simulated-bucket.ts";
+import { manualClock, settled } from "../../../storage/simulated.ts";
 
 export const nowMs = 1e10;
 export const limits = { ...bucketLimits, checkBytes: 8, readBackPauseMs: 1 };

@@ -1,18 +1,18 @@
 /** The single steps with which a leader uploads the journal, segments, bases and markers. */
 import { describe, expect, test, vi } from "vitest";
 
-import { lacksBase, takeBase } from "../../../../../src/service/bucket/bases.js";
-import { EvictedFiles } from "../../../../../src/service/bucket/evicted-files.js";
-import { InheritedObjects } from "../../../../../src/service/bucket/inherited-objects.js";
-import { Markers } from "../../../../../src/service/bucket/markers.js";
-import { change } from "../../../../../src/service/bucket/term.js";
-import { baseName, journalRangeOf } from "../../../../../src/storage/bucket/objects.js";
-import { markOf, parentOf } from "../../../../../src/storage/bucket/writers.js";
-import { emptyCheckpoint } from "../../../../../src/storage/checkpoint/checkpoint.js";
-import type { DefaultRetention } from "../../../../../src/storage/checkpoint/checkpoint.js";
-import { segmentPath } from "../../../../../src/storage/commit-log/segment.js";
-import { DamageError } from "../../../../../src/storage/damage.js";
-import { settled } from "../../../storage/simulated.js";
+import { lacksBase, takeBase } from "../../../../../src/service/bucket/bases.ts";
+import { EvictedFiles } from "../../../../../src/service/bucket/evicted-files.ts";
+import { InheritedObjects } from "../../../../../src/service/bucket/inherited-objects.ts";
+import { Markers } from "../../../../../src/service/bucket/markers.ts";
+import { change } from "../../../../../src/service/bucket/term.ts";
+import { baseName, journalRangeOf } from "../../../../../src/storage/bucket/objects.ts";
+import { markOf, parentOf } from "../../../../../src/storage/bucket/writers.ts";
+import { emptyCheckpoint } from "../../../../../src/storage/checkpoint/checkpoint.ts";
+import type { DefaultRetention } from "../../../../../src/storage/checkpoint/checkpoint.ts";
+import { segmentPath } from "../../../../../src/storage/commit-log/segment.ts";
+import { DamageError } from "../../../../../src/storage/damage.ts";
+import { settled } from "../../../storage/simulated.ts";
 import {
   entriesName,
   evictedAt,
@@ -22,7 +22,7 @@ import {
   plainBytes,
   startTerm,
   writerIds,
-} from "./term-fixture.js";
+} from "./term-fixture.ts";
 
 describe("the journal", () => {
   test.each([

@@ -2,8 +2,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import type { ScheduleRule } from "../../../../../src/common/api/queues/schedules.js";
-import { Rules } from "../../../../../src/service/queues/schedules/rules.js";
+import type { ScheduleRule } from "../../../../../src/common/api/queues/schedules.ts";
+import { Rules } from "../../../../../src/service/queues/schedules/rules.ts";
 
 /** The next times, without their year and seconds. */
 function times(rule: ScheduleRule, after: string, count: number): string[] {

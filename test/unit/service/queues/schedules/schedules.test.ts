@@ -1,8 +1,8 @@
 /** Schedules as the leader's service runs them, in virtual time. */
 import { expect, test } from "vitest";
 
-import type { PutScheduleRequest } from "../../../../../src/common/api/queues/schedules.js";
-import { hourMs, named, start as startWorld } from "../world.js";
+import type { PutScheduleRequest } from "../../../../../src/common/api/queues/schedules.ts";
+import { hourMs, named, start as startWorld } from "../world.ts";
 
 const { log } = named;
 

@@ -1,23 +1,23 @@
 /** What a leader proposes, waits for and refuses, while its state changes under an append. */
 import { describe, expect, test, vi } from "vitest";
 
-import { keyConditionsMax } from "../../../../../src/common/api/keys/keys.js";
-import type { KeyCondition } from "../../../../../src/common/api/keys/keys.js";
-import { ProglogError } from "../../../../../src/common/errors.js";
-import { erasureTombstone, holeOf, withoutErasures } from "../../../../../src/common/holes.js";
-import { encodeRecords } from "../../../../../src/common/record.js";
-import type { AppendRequest } from "../../../../../src/service/api.js";
-import { AtomicAppends } from "../../../../../src/service/transactions/atomic-appends.js";
-import { InFlightKeys } from "../../../../../src/service/keys/in-flight-keys.js";
-import { namedProducer, producerFrom } from "../../../../../src/service/records/producer.js";
-import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
-import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";
-import type { SequenceOutcome } from "../../../../../src/state-machine/producers.js";
-import { refusedWith } from "../../../../support/refused.js";
-import { watch } from "../../../client/fetch/manual-http.js";
-import { turns } from "../../../client/manual-clock.js";
-import { full, indexOf, lost, place, recordsOf, scriptedLeader } from "./scripted-leader.js";
-import type { Scene } from "./scripted-leader.js";
+import { keyConditionsMax } from "../../../../../src/common/api/keys/keys.ts";
+import type { KeyCondition } from "../../../../../src/common/api/keys/keys.ts";
+import { ProglogError } from "../../../../../src/common/errors.ts";
+import { erasureTombstone, holeOf, withoutErasures } from "../../../../../src/common/holes.ts";
+import { encodeRecords } from "../../../../../src/common/record.ts";
+import type { AppendRequest } from "../../../../../src/service/api.ts";
+import { AtomicAppends } from "../../../../../src/service/transactions/atomic-appends.ts";
+import { InFlightKeys } from "../../../../../src/service/keys/in-flight-keys.ts";
+import { namedProducer, producerFrom } from "../../../../../src/service/records/producer.ts";
+import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.ts";
+import { SeriesAppends } from "../../../../../src/service/records/series-appends.ts";
+import type { SequenceOutcome } from "../../../../../src/state-machine/producers.ts";
+import { refusedWith } from "../../../../support/refused.ts";
+import { watch } from "../../../client/fetch/manual-http.ts";
+import { turns } from "../../../client/manual-clock.ts";
+import { full, indexOf, lost, place, recordsOf, scriptedLeader } from "./scripted-leader.ts";
+import type { Scene } from "./scripted-leader.ts";
 
 const records = recordsOf("k");
 const producer = { id: "p/a", sequence: 2, since: 1 };

@@ -1,16 +1,16 @@
 /** The limits of a series and of `last`, and what `last` does if the index changes under it. */
 import { expect, test, vi } from "vitest";
 
-import { lastMax } from "../../../../../src/common/api/keys/keys.js";
-import { seriesCountMax } from "../../../../../src/common/api/series.js";
-import { readKey } from "../../../../../src/service/keys/read.js";
-import { newestOffsets } from "../../../../../src/service/keys/newest-of-key.js";
-import { SeriesAppends } from "../../../../../src/service/records/series-appends.js";
-import { DamageError } from "../../../../../src/storage/damage.js";
-import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
-import { refusedWith } from "../../../../support/refused.js";
-import { ManualClock, turns } from "../../../client/manual-clock.js";
-import { place, recordsOf, scriptedLeader } from "./scripted-leader.js";
+import { lastMax } from "../../../../../src/common/api/keys/keys.ts";
+import { seriesCountMax } from "../../../../../src/common/api/series.ts";
+import { readKey } from "../../../../../src/service/keys/read.ts";
+import { newestOffsets } from "../../../../../src/service/keys/newest-of-key.ts";
+import { SeriesAppends } from "../../../../../src/service/records/series-appends.ts";
+import { DamageError } from "../../../../../src/storage/damage.ts";
+import type { KeyIndex } from "../../../../../src/storage/keys/key-index.ts";
+import { refusedWith } from "../../../../support/refused.ts";
+import { ManualClock, turns } from "../../../client/manual-clock.ts";
+import { place, recordsOf, scriptedLeader } from "./scripted-leader.ts";
 
 test.each([
   [0, false],

@@ -1,21 +1,21 @@
 /** A read never counts as complete if a trim, a purge or a rewrite has removed records from it. */
 import { describe, expect, test, vi } from "vitest";
 
-import { holeOf } from "../../../../../src/common/holes.js";
-import { decodeBatch, encodeRecords } from "../../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../../src/common/record.js";
-import type { StreamRequest } from "../../../../../src/service/api.js";
-import { ReaderMemory } from "../../../../../src/service/readers/reader-memory.js";
-import { readKey } from "../../../../../src/service/keys/read.js";
-import { MatchReader } from "../../../../../src/service/keys/match-reader.js";
-import { newestOffsets } from "../../../../../src/service/keys/newest-of-key.js";
-import { searchPage, streamTo } from "../../../../../src/service/keys/search.js";
-import { batchesOf, Tails } from "../../../../../src/service/records/tails.js";
-import { offsetTrimmed } from "../../../../../src/storage/commit-log/trimmed.js";
-import type { KeyIndex } from "../../../../../src/storage/keys/key-index.js";
-import { turns } from "../../../client/manual-clock.js";
-import { full, place, recordsOf, scriptedLeader } from "./scripted-leader.js";
-import type { Scene } from "./scripted-leader.js";
+import { holeOf } from "../../../../../src/common/holes.ts";
+import { decodeBatch, encodeRecords } from "../../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../../src/common/record.ts";
+import type { StreamRequest } from "../../../../../src/service/api.ts";
+import { ReaderMemory } from "../../../../../src/service/readers/reader-memory.ts";
+import { readKey } from "../../../../../src/service/keys/read.ts";
+import { MatchReader } from "../../../../../src/service/keys/match-reader.ts";
+import { newestOffsets } from "../../../../../src/service/keys/newest-of-key.ts";
+import { searchPage, streamTo } from "../../../../../src/service/keys/search.ts";
+import { batchesOf, Tails } from "../../../../../src/service/records/tails.ts";
+import { offsetTrimmed } from "../../../../../src/storage/commit-log/trimmed.ts";
+import type { KeyIndex } from "../../../../../src/storage/keys/key-index.ts";
+import { turns } from "../../../client/manual-clock.ts";
+import { full, place, recordsOf, scriptedLeader } from "./scripted-leader.ts";
+import type { Scene } from "./scripted-leader.ts";
 
 const at = (offset: number) => ({ kind: "offset", offset }) as const;
 const earliest = { kind: "earliest" } as const;

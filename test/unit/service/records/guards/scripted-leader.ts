@@ -4,22 +4,22 @@
  */
 import { vi } from "vitest";
 
-import { ProglogError } from "../../../../../src/common/errors.js";
-import { encodeRecords } from "../../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../../src/common/record.js";
-import { WorkBudget } from "../../../../../src/common/work-budget.js";
-import type { AppendDone, Appended } from "../../../../../src/replica/proposals.js";
-import { KeyGuard } from "../../../../../src/service/keys/guard.js";
-import type { ReplicatedLogParts } from "../../../../../src/service/records/log-handle.js";
-import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.js";
-import type { Append } from "../../../../../src/state-machine/command.js";
+import { ProglogError } from "../../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../../src/common/record.ts";
+import { WorkBudget } from "../../../../../src/common/work-budget.ts";
+import type { AppendDone, Appended } from "../../../../../src/replica/proposals.ts";
+import { KeyGuard } from "../../../../../src/service/keys/guard.ts";
+import type { ReplicatedLogParts } from "../../../../../src/service/records/log-handle.ts";
+import { ReplicatedLog } from "../../../../../src/service/records/replicated-log.ts";
+import type { Append } from "../../../../../src/state-machine/command.ts";
 import type {
   ProducerState,
   SequenceFault,
   SequenceOutcome,
-} from "../../../../../src/state-machine/producers.js";
-import { ManualClock, turns } from "../../../client/manual-clock.js";
-import { memberOf } from "../../cluster-world.js";
+} from "../../../../../src/state-machine/producers.ts";
+import { ManualClock, turns } from "../../../client/manual-clock.ts";
+import { memberOf } from "../../cluster-world.ts";
 
 export const place = { offset: 3, count: 1, timestampMs: 1 };
 export const lost = new ProglogError("outcome-unknown", "Lost.");

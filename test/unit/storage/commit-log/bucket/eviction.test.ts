@@ -1,20 +1,20 @@
 /** Segments that have an object: when their files may go, and what readers get afterwards. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { present } from "../../../../../src/common/assert.js";
-import type { CommitLogOptions } from "../../../../../src/storage/commit-log/commit-log.js";
+import { present } from "../../../../../src/common/assert.ts";
+import type { CommitLogOptions } from "../../../../../src/storage/commit-log/commit-log.ts";
 import type {
   RemoteSegments,
   StoredRef,
-} from "../../../../../src/storage/commit-log/bucket/remote-segments.js";
+} from "../../../../../src/storage/commit-log/bucket/remote-segments.ts";
 import {
   Segment,
   logDirectory,
   segmentPath,
-} from "../../../../../src/storage/commit-log/segment.js";
-import { SparseIndex } from "../../../../../src/storage/commit-log/sparse-index.js";
-import { quickDisk, settled } from "../../simulated.js";
-import { checkpointOf, closeAll } from "../commit-logs-fixture.js";
+} from "../../../../../src/storage/commit-log/segment.ts";
+import { SparseIndex } from "../../../../../src/storage/commit-log/sparse-index.ts";
+import { quickDisk, settled } from "../../simulated.ts";
+import { checkpointOf, closeAll } from "../commit-logs-fixture.ts";
 import {
   afterPowerCut,
   bytesAt,
@@ -25,7 +25,7 @@ import {
   refAt,
   served,
   stride,
-} from "../paired-log.js";
+} from "../paired-log.ts";
 
 afterEach(closeAll);
 

@@ -3,16 +3,16 @@ import { crc32 } from "node:zlib";
 
 import { afterEach, describe, expect, test } from "vitest";
 
-import { holeOf } from "../../../../../src/common/holes.js";
-import { encodeRecords, isHole } from "../../../../../src/common/record.js";
-import type { CommitLogOptions } from "../../../../../src/storage/commit-log/commit-log.js";
-import { batchesIn } from "../../../../../src/storage/commit-log/cleaning/compacted-frames.js";
-import { compressAtOnce } from "../../../../../src/storage/commit-log/compressed-file.js";
-import { intactFrames } from "../../../../../src/storage/commit-log/salvage.js";
-import { segmentPath } from "../../../../../src/storage/commit-log/segment.js";
-import { gatedDisk } from "../../gated-disk.js";
-import { outcomeOf, quickDisk, settled } from "../../simulated.js";
-import { add, checkpointOf, closeAll, long, open } from "../commit-logs-fixture.js";
+import { holeOf } from "../../../../../src/common/holes.ts";
+import { encodeRecords, isHole } from "../../../../../src/common/record.ts";
+import type { CommitLogOptions } from "../../../../../src/storage/commit-log/commit-log.ts";
+import { batchesIn } from "../../../../../src/storage/commit-log/cleaning/compacted-frames.ts";
+import { compressAtOnce } from "../../../../../src/storage/commit-log/compressed-file.ts";
+import { intactFrames } from "../../../../../src/storage/commit-log/salvage.ts";
+import { segmentPath } from "../../../../../src/storage/commit-log/segment.ts";
+import { gatedDisk } from "../../gated-disk.ts";
+import { outcomeOf, quickDisk, settled } from "../../simulated.ts";
+import { add, checkpointOf, closeAll, long, open } from "../commit-logs-fixture.ts";
 import {
   afterPowerCut,
   bytesAt,
@@ -23,7 +23,7 @@ import {
   refAt,
   served,
   stride,
-} from "../paired-log.js";
+} from "../paired-log.ts";
 
 afterEach(closeAll);
 

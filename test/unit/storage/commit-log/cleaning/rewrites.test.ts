@@ -3,21 +3,21 @@ import { crc32 } from "node:zlib";
 
 import { afterEach, describe, expect, test } from "vitest";
 
-import { holeOf } from "../../../../../src/common/holes.js";
-import { randomInteger } from "../../../../../src/common/random.js";
-import { decodeBatch, encodeRecords, slicesOf } from "../../../../../src/common/record.js";
-import type { RecordBatch } from "../../../../../src/common/record.js";
+import { holeOf } from "../../../../../src/common/holes.ts";
+import { randomInteger } from "../../../../../src/common/random.ts";
+import { decodeBatch, encodeRecords, slicesOf } from "../../../../../src/common/record.ts";
+import type { RecordBatch } from "../../../../../src/common/record.ts";
 import {
   batchesIn,
   CompactedFrames,
   removedBy,
-} from "../../../../../src/storage/commit-log/cleaning/compacted-frames.js";
-import type { Rewrite } from "../../../../../src/storage/commit-log/cleaning/segment-rewrites.js";
-import { logDirectory, segmentPath } from "../../../../../src/storage/commit-log/segment.js";
-import { isBodyValid, readHeader } from "../../../../../src/storage/frame.js";
-import { outcomeOf, quickDisk, randomFrom, settled } from "../../simulated.js";
-import { add, checkpointOf, closeAll, crashed, long, open } from "../commit-logs-fixture.js";
-import type { Node } from "../commit-logs-fixture.js";
+} from "../../../../../src/storage/commit-log/cleaning/compacted-frames.ts";
+import type { Rewrite } from "../../../../../src/storage/commit-log/cleaning/segment-rewrites.ts";
+import { logDirectory, segmentPath } from "../../../../../src/storage/commit-log/segment.ts";
+import { isBodyValid, readHeader } from "../../../../../src/storage/frame.ts";
+import { outcomeOf, quickDisk, randomFrom, settled } from "../../simulated.ts";
+import { add, checkpointOf, closeAll, crashed, long, open } from "../commit-logs-fixture.ts";
+import type { Node } from "../commit-logs-fixture.ts";
 
 afterEach(closeAll);
 
