@@ -58,7 +58,7 @@ ${notice}
 
 Start with [Client](api/client.md#client), which connects to a cluster. Its \`log()\` method returns a [ClientLog](api/records.md#clientlog) for appending and reading records, and a log's \`queue()\` method returns a [Queue](api/queues.md#queue).
 
-These pages cover every export of \`proglog\`, \`proglog/http\` and \`proglog/testing\`. See the [guides](../README.md) for complete programs, and [errors](errors.md) for error codes. Names that end in \`Ms\` are in milliseconds.
+These pages cover every export of \`proglog\`, \`proglog/http\` and \`proglog/testing\`. See the [guides](../README.md) for complete programs, and [errors](errors.md) for error codes. Names that end in \`Ms\` are in milliseconds, and such options also take a [\`Temporal.Duration\`](clients.md#times-and-durations).
 
 In the examples, \`client\` is a connected client, \`log\` is a log with \`keys: true\`, and \`queue\` is one of its queues. \`node\` is an embedded node, and \`cluster\` is a \`TestCluster\`.`;
 

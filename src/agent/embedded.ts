@@ -9,7 +9,7 @@ import { startNode } from "./node.ts";
 import { readAccess } from "./options/access-file.ts";
 import { containerMemoryBytes } from "./options/memory.ts";
 import { refuseExposure } from "./options/open-server.ts";
-import type { NodeOptions } from "./options/options.ts";
+import type { GivenOptions, NodeOptions } from "./options/options.ts";
 import { nodeListeners, nodeOptions } from "./options/options.ts";
 import type { RunningNode } from "./running-node.ts";
 
@@ -22,10 +22,7 @@ interface Started {
 }
 
 /** Checks the options, and starts the node. @throws UsageError, StartError */
-export async function startEmbedded(
-  given: Partial<NodeOptions>,
-  logger = silentLogger,
-): Promise<Started> {
+export async function startEmbedded(given: GivenOptions, logger = silentLogger): Promise<Started> {
   const { memoryBytes = containerMemoryBytes() } = given;
   const options = nodeOptions({ ...given, memoryBytes }, hostname());
   refuseExposure(options, nodeListeners, (key) => key);

@@ -5,6 +5,9 @@
 import { callSafely } from "../common/callbacks.ts";
 import type { Timer } from "../common/clock.ts";
 import { formatValue } from "../common/format-value.ts";
+import { isError } from "../common/realms.ts";
+import { msOf } from "../common/time-values.ts";
+import type { Milliseconds } from "../common/time-values.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 /** A cluster's virtual clock. You can pass its methods around without binding them. */
@@ -14,9 +17,9 @@ export interface TestClock {
   /** Virtual milliseconds since 1970, in place of `Date.now()`. */
   readonly wallNow: () => number;
   /** Calls `fire` after this much virtual time. Setting a timer doesn't advance time. */
-  readonly setTimer: (delayMs: number, fire: () => void) => Timer;
+  readonly setTimer: (delayMs: Milliseconds, fire: () => void) => Timer;
   /** Waits for `delayMs` of virtual time. If the signal aborts first, rejects with its reason. */
-  readonly sleep: (delayMs: number, signal?: AbortSignal) => Promise<void>;
+  readonly sleep: (delayMs: Milliseconds, signal?: AbortSignal) => Promise<void>;
 }
 
 /** How many waits of no time may start at one moment. Further ones take a millisecond. */
@@ -25,7 +28,8 @@ const instantWaitsMax = 1000;
 /** @param describe Makes the error for wrong use. */
 export function testClock(time: VirtualTime, describe: (what: string) => Error): TestClock {
   let instant = { atMs: 0, count: 0 };
-  const waitMsOf = (delayMs: number): number => {
+  const waitMsOf = (delay: Milliseconds): number => {
+    const delayMs = msOf(delay, "delayMs");
     if (!Number.isFinite(delayMs) || delayMs < 0) {
       throw describe(`delayMs must be a number that is at least 0, not ${formatValue(delayMs)}`);
     }
@@ -37,7 +41,7 @@ export function testClock(time: VirtualTime, describe: (what: string) => Error):
   };
   // The program's error must not look like a failure of the simulation.
   const end = (error: unknown): void =>
-    void time.end(error instanceof Error ? error : describe(formatValue(error)));
+    void time.end(isError(error) ? error : describe(formatValue(error)));
   return {
     now: () => time.nowMs,
     wallNow: () => time.clock.wallNow(),

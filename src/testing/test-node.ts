@@ -7,6 +7,8 @@
  */
 import type { NodeOptions } from "../agent/options/options.ts";
 import { refuseUnknownOptions } from "../client/core/options/known-options.ts";
+import { msOf, withNumbers } from "../common/time-values.ts";
+import type { Milliseconds } from "../common/time-values.ts";
 import { silentLogger } from "../observability/logger.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { MemberRole } from "../service/api.ts";
@@ -271,9 +273,9 @@ export class TestNode {
    * Makes every write and sync take this long, until `healDisk()`. A leader hands over leadership
    * if its disk hangs for several election timeouts while the other disks work.
    */
-  slowDisk(options: { readonly ms: number }): void {
+  slowDisk(options: { readonly ms: Milliseconds }): void {
     refuseUnknownOptions(options, ["ms"]);
-    const { ms } = options;
+    const ms = msOf(options.ms, "Option ms");
     if (!(ms >= 0 && ms < 2 ** 31))
       throw this.#parts.error(
         `slowDisk(): ms must be at least 0 and less than 2^31, not ${String(ms)}`,
@@ -319,9 +321,9 @@ export class TestNode {
    * @param skew `rate` is the speed of the node's timers, where 1 is normal. `stepMs` is how far
    *   its wall clock is ahead, in milliseconds.
    */
-  skewClock(skew: { readonly rate?: number; readonly stepMs?: number }): void {
+  skewClock(skew: { readonly rate?: number; readonly stepMs?: Milliseconds }): void {
     refuseUnknownOptions(skew, ["rate", "stepMs"]);
-    const { rate = 1, stepMs = 0 } = skew;
+    const { rate = 1, stepMs = 0 } = withNumbers(skew);
     if (!(rate >= 0.01 && rate <= 100)) {
       throw this.#parts.error(`skewClock(): rate must be from 0.01 to 100, not ${String(rate)}`);
     }

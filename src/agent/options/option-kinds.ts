@@ -14,6 +14,7 @@ import {
 import { byteUnits, parseSize } from "../../common/text/size.ts";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.ts";
 import type { Tags } from "../../common/tags.ts";
+import { durationMsOf } from "../../common/time-values.ts";
 import { parseAddress } from "../../wire/addresses.ts";
 import { refuseShellPath } from "./shell-paths.ts";
 import { bucketAddressRule, parseBucketAddress } from "../bucket/address.ts";
@@ -173,7 +174,7 @@ function parse(row: OptionRow, given: unknown): unknown {
     case "bytes":
       return withinLimits(typeof given === "string" ? parseSize(given) : given, row);
     case "duration": {
-      const ms = typeof given === "string" ? parseDuration(given) : undefined;
+      const ms = typeof given === "string" ? parseDuration(given) : durationMsOf(given);
       return parseInteger(ms === undefined ? given : ms / unitMsOf(row), row);
     }
     case "boolean":

@@ -5,6 +5,7 @@
  * Options that pass these checks are valid, each by itself and all together. The code that gets
  * them doesn't check them again.
  */
+import type { Milliseconds } from "../../common/time-values.ts";
 import { checkBucketEndpoint } from "../bucket/address.ts";
 import { readValue, valueText, withDefaults } from "./option-kinds.ts";
 import type { ValueOf, ValuesOf } from "./option-kinds.ts";
@@ -19,6 +20,13 @@ export const commandKeys = ["config", "slotsDir", "rpcProxyAddr"] as const;
 
 /** The options of a node. docs/reference/options.md describes each of them. */
 export type NodeOptions = Omit<OptionValues, (typeof commandKeys)[number]>;
+
+/** The options that a program passes. A length of time may be a `Temporal.Duration`. */
+export type GivenOptions = {
+  readonly [Key in keyof NodeOptions]?: (typeof optionTable)[Key]["kind"] extends "duration"
+    ? NodeOptions[Key] | Milliseconds
+    : NodeOptions[Key];
+};
 
 export type OptionKey = keyof OptionValues;
 
@@ -79,7 +87,7 @@ export function completeOptions(given: Partial<OptionValues>, hostname: string):
  *
  * @throws UsageError that names the option and says what is allowed.
  */
-export function nodeOptions(given: Partial<NodeOptions>, hostname: string): NodeOptions {
+export function nodeOptions(given: GivenOptions, hostname: string): NodeOptions {
   const checked: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(given)) {
     const isKnown = isOptionKey(key) && commandKeys.every((one) => one !== key);

@@ -5,12 +5,20 @@
 
 /** The part of an `AsyncLocalStorage` that the client uses. */
 export interface Storage<Value> {
-  run<T>(value: Value, work: () => T): T;
+  run<T, Given extends unknown[]>(value: Value, work: (...given: Given) => T, ...given: Given): T;
   getStore(): Value | undefined;
 }
 
+/** Calls a function in an async context that was saved earlier. */
+export type InContext = <T>(work: () => T) => T;
+
+interface StorageClass {
+  new <Value>(): Storage<Value>;
+  snapshot(): InContext;
+}
+
 interface StorageModule {
-  readonly AsyncLocalStorage?: new <Value>() => Storage<Value>;
+  readonly AsyncLocalStorage?: StorageClass;
 }
 
 interface Platform extends StorageModule {
@@ -20,11 +28,22 @@ interface Platform extends StorageModule {
 }
 
 export function newStorage<Value>(): Storage<Value> | undefined {
+  return withStorageClass((AsyncLocalStorage) => new AsyncLocalStorage());
+}
+
+/** Saves the values of all `AsyncLocalStorage` objects. */
+export function currentContext(): InContext {
+  return (
+    withStorageClass((AsyncLocalStorage) => AsyncLocalStorage.snapshot()) ?? ((work) => work())
+  );
+}
+
+function withStorageClass<T>(use: (kind: StorageClass) => T): T | undefined {
   const platform = globalThis as Platform;
   try {
     const { AsyncLocalStorage } =
       platform.process?.getBuiltinModule?.("node:async_hooks") ?? platform;
-    return AsyncLocalStorage && new AsyncLocalStorage();
+    return AsyncLocalStorage && use(AsyncLocalStorage);
   } catch {
     // Some edge runtimes provide stubs that throw.
     return undefined;

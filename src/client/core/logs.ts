@@ -16,6 +16,8 @@ import type {
 import { pickSettings, settingNames, wrongSetting } from "../../common/api/log-settings.ts";
 import type { CursorsPage } from "../../common/api/operations.ts";
 import { millisecondsHint } from "../../common/text/duration.ts";
+import { withNumbers } from "../../common/time-values.ts";
+import type { WithDurations } from "../../common/time-values.ts";
 import type { CallOptions, Calls } from "./calls.ts";
 import { beforeChange, invalid } from "./errors.ts";
 import type { ListCursorsOptions } from "./log-base.ts";
@@ -35,7 +37,7 @@ export interface LogOptions {
    * the settings for the new log. An existing log keeps its settings, and `onWarning` is called if
    * they differ.
    */
-  readonly create?: boolean | LogSettings | undefined;
+  readonly create?: boolean | WithDurations<LogSettings> | undefined;
 }
 
 /** Options of `client.log()` for values that a schema checks. */
@@ -56,7 +58,7 @@ export type OpenOptions = Partial<SchemaOptions<unknown, unknown> & JsonOptions>
  * Options of `client.createLog()`. If `retentionBytes` or `retentionMs` is left out, a new log
  * takes that setting from the leader's options. Without `keys`, a new log has no key index.
  */
-export interface CreateLogOptions extends LogSettings, CallOptions {}
+export interface CreateLogOptions extends WithDurations<LogSettings>, CallOptions {}
 
 /** Options of `client.logs()`. */
 export interface ListLogsOptions extends CallOptions {
@@ -229,7 +231,8 @@ function checkName(name: unknown): void {
 }
 
 /** Copies the settings that are given. @throws ProglogError `invalid-request` */
-function settingsOf(settings: LogSettings): LogSettings {
+function settingsOf(given: WithDurations<LogSettings>): LogSettings {
+  const settings = withNumbers(given);
   const wrong = wrongSetting(settings);
   if (wrong === undefined) return pickSettings(settings);
   const expected = wrong.isSwitch ? "true or false" : "a non-negative integer";

@@ -17,7 +17,7 @@ import type {
 } from "../core/consumers/read-source.ts";
 import type { Range } from "../core/log-base.ts";
 import type { LogLookup } from "../core/log-lookup.ts";
-import type { Consistency, From } from "../core/options/read-options.ts";
+import type { Consistency, Start } from "../core/options/read-options.ts";
 import type { Deadline } from "../core/retries.ts";
 import { kindOf } from "../core/servers/request-limit.ts";
 import { askAny } from "../core/servers/route.ts";
@@ -61,12 +61,12 @@ export class HttpReads implements ReadSource<LineBatch> {
 
   /** Finds where a consumer starts, and where the log ends. The end is Infinity if not fetched. */
   async placeOf(
-    from: From,
+    from: Start,
     consistency: Consistency,
     limits: Deadline,
   ): Promise<ReturnType<typeof pageStartOf>> {
     if (typeof from === "number" && from >= 0) return { start: from, end: Infinity, logStart: 0 };
-    const start = from instanceof Date ? `timestamp:${from.toISOString()}` : from;
+    const start = typeof from === "object" ? `timestamp:${from.toISOString()}` : from;
     const path = this.#path({ from: start, limit: 1, consistency });
     return this.get(path, limits, async (answer) => pageStartOf(await toJson(answer)));
   }

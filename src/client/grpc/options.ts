@@ -6,6 +6,8 @@
 import { ProglogError } from "../../common/errors.ts";
 import { formatValue } from "../../common/format-value.ts";
 import { systemClock, systemRandom } from "../../common/system.ts";
+import { withNumbers } from "../../common/time-values.ts";
+import type { Milliseconds, WithDurations, WithNumbers } from "../../common/time-values.ts";
 import { isAddress } from "../../wire/addresses.ts";
 import { traceSourceOf } from "../core/active-trace.ts";
 import { rememberedAppends } from "../core/appends/batches.ts";
@@ -49,7 +51,8 @@ export interface ProducerLimits {
 }
 
 /** Options of a `Client`. Only `servers` is required. */
-export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions, CommonOptions {
+export interface ClientOptions
+  extends WithDurations<Partial<ProducerLimits>>, SecretOptions, CommonOptions {
   /**
    * gRPC addresses of some nodes, `host:port` (port 8400 by default). The client finds the other
    * nodes by itself, and never forgets these addresses.
@@ -64,19 +67,19 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions, C
    * Timeout for `read`, `endOffset`, `status` and calls that manage logs or the cluster, in
    * milliseconds; default 10 000. It also limits how long a consumer without `follow` waits.
    */
-  readonly readTimeoutMs?: number;
+  readonly readTimeoutMs?: Milliseconds;
   /** How long a node waits for each attempt of an append to commit, in ms; default 10 000. */
-  readonly requestTimeoutMs?: number;
+  readonly requestTimeoutMs?: Milliseconds;
   /**
    * How old the list of members may be before it is fetched again, in ms; default 5000. At least
    * 100.
    */
-  readonly refreshMs?: number;
+  readonly refreshMs?: Milliseconds;
 }
 
 export interface ResolvedOptions
   extends
-    Required<Omit<ClientOptions, keyof SecretOptions | "traceparent" | "onWarning">>,
+    WithNumbers<Required<Omit<ClientOptions, keyof SecretOptions | "traceparent" | "onWarning">>>,
     Pick<ClientOptions, "onWarning">,
     SecretOptions,
     ProducerLimits {
@@ -110,9 +113,11 @@ const ranges: Readonly<Record<string, readonly [number, number]>> = {
   deliveryTimeoutMs: [1, 2 ** 31 - 1],
 };
 
-/** Leaves out options that are `undefined`, so that they don't replace a default. */
+/** Converts durations, and leaves out what is `undefined`, so that it doesn't replace a default. */
 function given(options: object): object {
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(
+    Object.entries(withNumbers(options)).filter(([, value]) => value !== undefined),
+  );
 }
 
 function checkLimits(options: object): void {
@@ -148,7 +153,7 @@ export function resolveClientOptions(options: ClientOptions): ResolvedOptions {
     ...defaultClientOptions,
     clock: systemClock,
     random: systemRandom,
-    ...(given(options) as ClientOptions),
+    ...(given(options) as WithNumbers<ClientOptions>),
     traceparent: traceSourceOf(options.traceparent),
   };
   checkServers(resolved.servers);
@@ -158,15 +163,15 @@ export function resolveClientOptions(options: ClientOptions): ResolvedOptions {
 }
 
 /** The limits of one producer. Two of them have short names. */
-export interface OwnLimits extends Partial<ProducerLimits> {
+export interface OwnLimits extends WithDurations<Partial<ProducerLimits>> {
   /** See `ClientOptions`. For a producer, it limits each lookup of its log. */
-  readonly readTimeoutMs?: number;
+  readonly readTimeoutMs?: Milliseconds;
   /** See `ClientOptions`. */
-  readonly requestTimeoutMs?: number;
+  readonly requestTimeoutMs?: Milliseconds;
   /** See `ClientOptions`. */
-  readonly refreshMs?: number;
+  readonly refreshMs?: Milliseconds;
   /** An alias of `lingerMs`. */
-  readonly linger?: number;
+  readonly linger?: Milliseconds;
   /** An alias of `batchRecordsMax`. */
   readonly batch?: number;
 }

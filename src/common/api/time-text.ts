@@ -4,10 +4,12 @@
  */
 
 const timestampPattern =
-  /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)([Zz]|[ +-]\d\d:\d\d)$/;
+  /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?)([Zz]|[ +-]\d\d:\d\d)(?:\[[^\]]+\]){0,2}$/;
 
 /**
- * Parses RFC 3339. Accepts a space for `+`, because an unescaped `+` in a query becomes a space.
+ * Parses RFC 3339, and what Temporal writes: that may lack the seconds, and end with a zone and a
+ * calendar in brackets. The offset decides. A space counts as `+`, because an unescaped `+` in a
+ * query becomes a space.
  */
 export function parseTimestamp(text: string): number | undefined {
   const parts = timestampPattern.exec(text);

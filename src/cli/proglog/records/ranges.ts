@@ -5,7 +5,7 @@
  * Invariant: every wanted record before `next` has been printed, and none after it.
  */
 import { UsageError } from "../../../common/usage-error.ts";
-import type { From, ReadOptions } from "../../../client/core/options/read-options.ts";
+import type { Start, ReadOptions } from "../../../client/core/options/read-options.ts";
 import type { ClientLog } from "../../../client/grpc/client-log.ts";
 import { startOfLast } from "../../../common/api/record-count.ts";
 import type { Offsets } from "../../../common/api/record-count.ts";
@@ -18,14 +18,14 @@ import { parseTime, timeForms } from "../time-flag.ts";
 export const boundForms = `an offset, earliest, latest, -N for the last N records, or ${timeForms}`;
 
 /** Returns the bound in each of `count` logs. @throws UsageError if it names more, or fewer. */
-export type RangeBounds = (count: number, nowMs: number) => readonly From[];
+export type RangeBounds = (count: number, nowMs: number) => readonly Start[];
 
 /** A range of one log. */
 export interface Range {
   readonly log: ClientLog;
   /** Undefined unless a topic is read. */
   readonly partition: number | undefined;
-  readonly from: From;
+  readonly from: Start;
   /** True if the log is known to have offsets without records. */
   readonly hasHoles?: boolean;
   /** The offsets at which the range starts and ends; undefined if they weren't looked up. */
@@ -41,7 +41,7 @@ export function boundsOf(split: SplitArguments, flag: string): RangeBounds | und
   const given = textOf(split, flag);
   if (given === undefined) return undefined;
   const texts = /^\d+(?:,\d+)+$/.test(given) ? given.split(",") : [given];
-  const boundOf = (text: string, nowMs: number): From => {
+  const boundOf = (text: string, nowMs: number): Start => {
     const bound = parseBound(text, nowMs);
     if (bound !== undefined) return bound;
     throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${boundForms}.`);
@@ -57,13 +57,13 @@ export function boundsOf(split: SplitArguments, flag: string): RangeBounds | und
 }
 
 /** Refuses two times in the wrong order, as in `--from -1h --to -2h`. @throws UsageError */
-export function checkOrder(from: From | undefined, to: From | undefined): void {
-  if (!(from instanceof Date && to instanceof Date) || from <= to) return;
+export function checkOrder(from: Start | undefined, to: Start | undefined): void {
+  if (typeof from !== "object" || typeof to !== "object" || from <= to) return;
   throw new UsageError("--to is earlier than --from, so no record is between them.");
 }
 
 /** Returns undefined unless the text has one of `boundForms`. */
-export function parseBound(text: string, nowMs: number): From | undefined {
+export function parseBound(text: string, nowMs: number): Start | undefined {
   if (text === "earliest" || text === "latest") return text;
   const value = /^-?\d{1,16}$/.test(text) ? Number(text) : NaN;
   // `-0` stands for the last 0 records, so start at the end.
@@ -74,16 +74,16 @@ export function parseBound(text: string, nowMs: number): From | undefined {
 }
 
 /** True for `-N`. */
-export function isCountFromEnd(bound: From | undefined): bound is number {
+export function isCountFromEnd(bound: Start | undefined): bound is number {
   return typeof bound === "number" && bound < 0;
 }
 
 /** For the client, `-N` counts offsets. In a log with holes, this finds the last N records. */
 export async function pastHoles(
   range: Pick<Range, "log" | "hasHoles">,
-  bound: From,
+  bound: Start,
   limits: ReadOptions,
-): Promise<From> {
+): Promise<Start> {
   const { log, hasHoles = false } = range;
   if (!hasHoles || !isCountFromEnd(bound)) return bound;
   const end = await log.endOffset(limits);
@@ -102,7 +102,7 @@ export async function pastHoles(
 
 async function firstOffset(
   log: ClientLog,
-  from: From,
+  from: Start,
   limits: ReadOptions,
 ): Promise<number | undefined> {
   const records = log.consume({ ...limits, from });
@@ -111,10 +111,10 @@ async function firstOffset(
 }
 
 /** Looks up where a range starts and ends. It ends with the log at the latest. */
-export async function bounded(range: Range, to: From, limits: ReadOptions): Promise<Range> {
+export async function bounded(range: Range, to: Start, limits: ReadOptions): Promise<Range> {
   const { log, from } = range;
   const last = await log.endOffset(limits);
-  const offsetAt = async (bound: From): Promise<number> => {
+  const offsetAt = async (bound: Start): Promise<number> => {
     if (bound === "latest") return last;
     // Count back from the end of the range. The log's own end may have moved on since.
     if (typeof bound === "number") return bound >= 0 ? bound : Math.max(0, last + bound);

@@ -7,8 +7,8 @@
  */
 import type { PendingStep } from "../cursors/joined-moves.ts";
 import { errorIn } from "../error-context.ts";
-import { invalid } from "../errors.ts";
 import type { AfterLoop, InternalAppendOptions } from "../options/append-options.ts";
+import { arrayOf } from "../options/iterables.ts";
 import { noOptions, refuseUnknownOptions } from "../options/known-options.ts";
 import { inputOf } from "../options/record-input.ts";
 import type { RecordInput, RecordValue } from "../options/record-input.ts";
@@ -72,15 +72,13 @@ export class Appender<Call extends AppendCall> {
 
   /** @param move Replaces the option `after`, if the call has already taken its turn. */
   produceBatch(
-    given: readonly (RecordInput | RecordValue)[],
+    given: Iterable<RecordInput | RecordValue>,
     options: Options,
     move?: PendingStep,
   ): Promise<BatchReceipt> {
     const records = (): RecordInput[] => {
       refuseUnknownOptions(options, this.#parts.names.batch);
-      const isList: boolean = Array.isArray(given);
-      if (!isList) throw invalid("A batch must be an array of records.");
-      return given.map((record) => this.#parts.checkInput(inputOf(record)));
+      return arrayOf(given, "A batch").map((record) => this.#parts.checkInput(inputOf(record)));
     };
     return this.#append(records, options, same, move);
   }

@@ -4,6 +4,8 @@
  */
 import type { LogSettings } from "../../../common/api/log-description.ts";
 import type { ScheduleRule } from "../../../common/api/queues/schedules.ts";
+import { isLengthName } from "../../../common/time-values.ts";
+import type { WithDurations } from "../../../common/time-values.ts";
 import type { CallOptions } from "../calls.ts";
 import type { QueueOptions } from "../queues/queue-checks.ts";
 import type { ScheduleOptions, ScheduleValue } from "../queues/schedules.ts";
@@ -21,7 +23,7 @@ export interface ClusterSpec {
 }
 
 /** The settings that a log should have, and its queues and schedules by name. */
-export interface LogSpec extends WithUnits<LogSettings> {
+export interface LogSpec extends WithUnits<WithDurations<LogSettings>> {
   readonly queues?: Readonly<Record<string, QueueSpec>> | undefined;
   readonly schedules?: Readonly<Record<string, ScheduleSpec>> | undefined;
 }
@@ -31,7 +33,7 @@ export type QueueSpec = WithUnits<Omit<QueueOptions, "create">>;
 
 /** The rule, value and options that a schedule should have. A new one needs a rule and a value. */
 export interface ScheduleSpec extends WithUnits<
-  ScheduleRule & Omit<ScheduleOptions, keyof CallOptions>
+  WithDurations<ScheduleRule> & Omit<ScheduleOptions, keyof CallOptions>
 > {
   /** A string and bytes are stored as they are, and anything else as JSON. */
   readonly value?: ScheduleValue | number | boolean | null | undefined;
@@ -77,6 +79,6 @@ export function specPathOf({ log, queue, schedule }: Subject): string {
 
 /** The name of a field ends with its unit. */
 export function unitOf(field: string): "time" | "size" | undefined {
-  if (/Ms(?:Max)?$/.test(field)) return "time";
+  if (isLengthName(field)) return "time";
   return field.endsWith("Bytes") ? "size" : undefined;
 }

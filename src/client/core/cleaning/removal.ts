@@ -12,6 +12,8 @@ import type {
 } from "../../../common/api/cleaning/removal.ts";
 import { callSafely, printFirstError } from "../../../common/callbacks.ts";
 import { ProglogError } from "../../../common/errors.ts";
+import { isBytes } from "../../../common/realms.ts";
+import type { Milliseconds } from "../../../common/time-values.ts";
 import type { CallOptions, Calls } from "../calls.ts";
 import { beforeChange, hasCode, invalid } from "../errors.ts";
 import { LogLookup } from "../log-lookup.ts";
@@ -26,7 +28,7 @@ export interface CompactOptions {
    * How long to wait for the compaction to finish, in milliseconds. By default, the call waits for
    * as long as the cluster answers.
    */
-  readonly timeoutMs?: number | undefined;
+  readonly timeoutMs?: Milliseconds | undefined;
   /** Called with the progress about once a second, and when the compaction finishes. */
   readonly onProgress?: ((compaction: Compaction) => unknown) | undefined;
 }
@@ -118,7 +120,7 @@ export async function eraseKey(
 ): Promise<Erasure> {
   const erase = async (limits: Deadline): Promise<Erasure> => {
     // The caller may change the bytes between tries.
-    const key = given instanceof Uint8Array ? new Uint8Array(given) : checkKey(given);
+    const key = isBytes(given) ? new Uint8Array(given) : checkKey(given);
     return log.calls.ask("erase", { ...(await beforeChange(log.place(limits))), key }, limits);
   };
   return log.change(options, [], erase);

@@ -1,5 +1,6 @@
 /**
- * Wraps an async generator so that `return()` ends it even while it waits for the next record.
+ * Wraps an async generator so that `return()` and `throw()` end it even while it waits for the next
+ * record.
  *
  * `return()` of a generator waits until the previous `next()` has settled, which may never happen
  * at the end of a log. Without this wrapper, a stream that is made from such a loop
@@ -51,6 +52,11 @@ export function cancellableLoop<T>(
     return: async (): Promise<IteratorResult<T, void>> => {
       leaving.abort();
       return end();
+    },
+    // The error is the program's own, so the loop must not take it for a failure of its read.
+    throw: async (error: unknown): Promise<never> => {
+      await loop.return();
+      throw error;
     },
   });
 }

@@ -5,6 +5,7 @@
  * only after it has handled all earlier records. Otherwise, it could move a cursor past them.
  */
 import type { Clock, Timer } from "../../../common/clock.ts";
+import { isBytes } from "../../../common/realms.ts";
 
 /** A batch ends with the record that brings it to this size. */
 const batchBytesMax = 4 * 1024 * 1024;
@@ -135,7 +136,7 @@ function sizeOf(record: object): number {
   let bytes = 0;
   while (left.length > 0) {
     const part = left.pop();
-    if (typeof part === "string" || part instanceof Uint8Array) bytes += part.length;
+    if (typeof part === "string" || isBytes(part)) bytes += part.length;
     else {
       bytes += 4;
       for (const [name, inner] of Object.entries(part ?? {})) left.push(name, inner);

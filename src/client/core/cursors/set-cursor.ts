@@ -5,15 +5,15 @@
 import type { CursorDescription } from "../../../common/api/log-description.ts";
 import { beforeChange, invalid } from "../errors.ts";
 import type { LogLookup } from "../log-lookup.ts";
-import type { From } from "../options/read-options.ts";
+import type { Start } from "../options/read-options.ts";
 import type { Deadline } from "../retries.ts";
 
 interface CursorTarget {
   readonly name: string;
-  readonly to: From;
+  readonly to: Start;
   readonly reset: unknown;
   /** Finds the offset at which a consumer with this `from` would start. */
-  readonly offsetOf: (from: From) => Promise<number>;
+  readonly offsetOf: (from: Start) => Promise<number>;
 }
 
 /** @throws ProglogError */
@@ -24,7 +24,7 @@ export async function setCursor(
 ): Promise<CursorDescription> {
   // Over gRPC, the text "false" would count as true.
   if (typeof reset !== "boolean") throw invalid("Option reset must be true or false.");
-  if (to instanceof Date && to.getTime() > log.calls.parts.clock.wallNow()) {
+  if (typeof to === "object" && to.getTime() > log.calls.parts.clock.wallNow()) {
     const what = `A cursor can't be moved to ${to.toISOString()}, which is in the future.`;
     throw invalid(`${what} To skip all records, use "latest".`);
   }

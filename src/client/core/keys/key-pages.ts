@@ -6,6 +6,7 @@
  */
 import { pageLimit } from "../../../common/api/keys/pages.ts";
 import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/keys/pages.ts";
+import type { Milliseconds } from "../../../common/time-values.ts";
 import type { CallOptions } from "../calls.ts";
 import { invalid } from "../errors.ts";
 import type { LogLookup } from "../log-lookup.ts";
@@ -25,7 +26,7 @@ export interface PageOptions {
   /** Aborts the call, which throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
   /** How long each request may take, in milliseconds; default `readTimeoutMs` of the client. */
-  readonly timeoutMs?: number | undefined;
+  readonly timeoutMs?: Milliseconds | undefined;
 }
 
 /** Options of `listKeys`. */

@@ -5,12 +5,13 @@
 import { ruleNames } from "../../../common/api/queues/job-options.ts";
 import type { CursorMove } from "../../../common/api/log-description.ts";
 import type { JobFinish } from "../../../common/api/queues/queues.ts";
+import type { Milliseconds } from "../../../common/time-values.ts";
 import { invalid } from "../errors.ts";
 import type { Delay } from "../queues/delay.ts";
 import type { AnyJob } from "../queues/job.ts";
 import type { Deadline } from "../retries.ts";
 import type { IfUnchanged } from "../keys/options.ts";
-import { checkTimeout } from "./read-options.ts";
+import { timeoutOf } from "./read-options.ts";
 import { refuseUndefined } from "./undefined-options.ts";
 
 /**
@@ -58,7 +59,7 @@ export interface BaseAppendOptions<CursorItem> extends Delay {
    * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
    * the client or producer.
    */
-  readonly timeoutMs?: number | undefined;
+  readonly timeoutMs?: Milliseconds | undefined;
   /**
    * Aborts the call. If the append was sent, it may still be applied: the `outcome` of the error
    * says what is known.
@@ -117,7 +118,7 @@ export function checkAppendOptions(options: BaseAppendOptions<unknown>): void {
   const { expectedOffset, w = "all" } = options;
   refuseUndefined("append", options);
   checkInteger("expectedOffset", expectedOffset);
-  checkTimeout(options);
+  timeoutOf(options);
   if (options.idempotencyKey !== undefined) checkKeyed(options);
   // 1 isn't allowed: an answer before the commit wouldn't mean that the record stays in the log.
   if (w === "majority" || w === "all" || (Number.isInteger(w) && w >= 2 && w < 2 ** 32)) return;

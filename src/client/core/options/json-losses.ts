@@ -2,6 +2,7 @@
  * Finds the parts of a value that JSON would lose without an error. `NaN`, `Infinity` and an
  * invalid `Date` become `null`. A promise, an `Error`, a `Map` and the like become `{}`.
  */
+import { isDate, isError } from "../../../common/realms.ts";
 
 export interface Loss {
   /** Such as `a Map`. */
@@ -36,7 +37,7 @@ export function lossIn(value: unknown, key: string | number = ""): Loss | undefi
   if (typeof value !== "object" || value === null) return undefined;
   const { toJSON } = value as { readonly toJSON?: unknown };
   if (typeof toJSON !== "function") return lossInside(value);
-  if (value instanceof Date)
+  if (isDate(value))
     return Number.isNaN(value.getTime())
       ? lossOf("an invalid Date", "Check its input.")
       : undefined;
@@ -72,8 +73,7 @@ function lossInside(value: object): Loss | undefined {
 function lossOfInstance(value: object): Loss | undefined {
   if ("then" in value && typeof value.then === "function") return missingAwait();
   if (ArrayBuffer.isView(value)) return lossOf(...bytes);
-  const kind =
-    value instanceof Error ? "Error" : Object.prototype.toString.call(value).slice(8, -1);
+  const kind = isError(value) ? "Error" : Object.prototype.toString.call(value).slice(8, -1);
   if (keptKinds.has(kind)) return undefined;
   const known = kinds[kind];
   if (known !== undefined) return lossOf(...known);

@@ -8,7 +8,9 @@ import { queueRanges } from "../../../common/api/queues/queues.ts";
 import type { Clock } from "../../../common/clock.ts";
 import { formatValue } from "../../../common/format-value.ts";
 import { SmallSet } from "../../../common/small-map.ts";
+import { msOf } from "../../../common/time-values.ts";
 import { newStorage } from "../async-storage.ts";
+import type { InContext } from "../async-storage.ts";
 import { errorIn, messageIn } from "../error-context.ts";
 import { hasCode, invalid } from "../errors.ts";
 import { failureOf } from "./failure.ts";
@@ -29,6 +31,8 @@ export interface AttemptsParts<Job extends AnyJob> {
   /** As in `JobRecords`. */
   readonly addData: ((item: never) => unknown) | undefined;
   readonly timeoutMs: number | undefined;
+  /** The async context of the call of `work()`. A handler could change that of the worker's loop. */
+  readonly inContext: InContext;
   readonly backoff: ((job: Job, error: unknown) => unknown) | undefined;
   /** Called for each failed attempt. */
   readonly onError: (error: unknown, job: Job) => void;
@@ -72,7 +76,7 @@ export class Attempts<Job extends AnyJob> {
 
   /** Calls the handler at once. Never rejects. */
   async run(held: HeldJob<Job>, startMs: number): Promise<void> {
-    const { clock, prefetch, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
+    const { clock, prefetch, handler, store, mayFreeUrgent, timeoutMs, inContext } = this.#parts;
     let value: unknown;
     let thrown: Thrown | undefined;
     this.#running.add(held);
@@ -84,9 +88,9 @@ export class Attempts<Job extends AnyJob> {
     }
     try {
       this.#addData(held.job);
-      value = await (this.#caller
-        ? this.#caller.run(held, () => handler(held.job))
-        : handler(held.job));
+      value = await inContext(() =>
+        this.#caller ? this.#caller.run(held, handler, held.job) : handler(held.job),
+      );
     } catch (error) {
       thrown = { error };
     }
@@ -164,12 +168,12 @@ export class Attempts<Job extends AnyJob> {
   #pauseOf({ job, context }: HeldJob<Job>, error: unknown): number | undefined {
     const { backoff, onError } = this.#parts;
     try {
-      const ms = backoff?.(job, error);
+      const ms = msOf(backoff?.(job, error), "The result of backoff");
       if (ms === undefined) return undefined;
       if (typeof ms === "number" && ms >= 0)
         return Math.min(Math.ceil(ms), queueRanges.delayMs.maximum);
       // The error below is reported instead.
-      if (ms instanceof Promise) ms.catch(() => undefined);
+      Promise.resolve(ms).catch(() => undefined);
       const detail =
         "Option backoff must return a non-negative number of milliseconds, " +
         `not ${formatValue(ms)}.`;

@@ -11,8 +11,11 @@ import { queueRanges } from "../../../common/api/queues/queues.ts";
 import type { Clock, Timer } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { formatValue } from "../../../common/format-value.ts";
+import { isError } from "../../../common/realms.ts";
 import { shareClass } from "../../../common/shared-class.ts";
 import type { SmallSet } from "../../../common/small-map.ts";
+import { msOf } from "../../../common/time-values.ts";
+import type { Milliseconds } from "../../../common/time-values.ts";
 import { errorIn, refusalIn } from "../error-context.ts";
 import type { Context } from "../error-context.ts";
 import { closedError, hasCode, invalid } from "../errors.ts";
@@ -53,9 +56,10 @@ export class RetryAfter extends Error {
     shareClass(this, "RetryAfter");
   }
 
-  /** @param delayMs At most a year; a negative number means now. @throws ProglogError */
-  constructor(delayMs: number, options?: { readonly cause?: unknown }) {
+  /** @param delay At most a year; a negative one means now. @throws ProglogError */
+  constructor(delay: Milliseconds, options?: { readonly cause?: unknown }) {
     super("The handler has asked for a later attempt.", causeIn(options));
+    const delayMs = msOf(delay, "The delay of RetryAfter");
     if (!Number.isFinite(delayMs) || delayMs > queueRanges.delayMs.maximum) {
       throw invalid(
         `RetryAfter needs a delay in milliseconds, up to a year, not ${formatValue(delayMs)}.`,
@@ -81,14 +85,14 @@ export class GiveUp extends Error {
     const given: unknown = message;
     const isObject = typeof given === "object" && given !== null;
     const isPlain = isObject && given.toString === Object.prototype.toString;
-    const cause = given instanceof Error ? { cause: given } : undefined;
+    const cause = isError(given) ? { cause: given } : undefined;
     super(isPlain ? formatValue(given) : message, causeIn(options) ?? cause);
   }
 }
 
 /** A program may pass the reason itself instead of `{ cause }`. `Error` would drop it. */
 function causeIn(options: unknown): { readonly cause?: unknown } | undefined {
-  if (options instanceof Error || typeof options === "string") return { cause: options };
+  if (isError(options) || typeof options === "string") return { cause: options };
   return options as { readonly cause?: unknown } | undefined;
 }
 
@@ -260,7 +264,7 @@ export class HeldJob<Item extends AnyJob> {
     open.end();
     if (answer === "done") return;
     if (answer === "lost") this.outcome = undefined;
-    const why = cause instanceof Error ? cause.message : "The cluster hasn't confirmed it.";
+    const why = isError(cause) ? cause.message : "The cluster hasn't confirmed it.";
     const detail = `The job may or may not have been finished by this call. ${why}`;
     const error = answer === "lost" ? this.#whyEnded() : undefined;
     throw errorIn(error ?? new ProglogError("outcome-unknown", detail, { cause }), this.context);

@@ -18,6 +18,7 @@ import { withTimeout } from "../../../common/abort.ts";
 import type { ClusterStatus } from "../../../common/api/cluster-status.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { randomInteger } from "../../../common/random.ts";
+import { isError } from "../../../common/realms.ts";
 import { isAddress } from "../../../wire/addresses.ts";
 import { foreignClusterIn, isRefusal } from "../../../wire/call-errors.ts";
 import type { ClientChannels } from "../../grpc/node-calls.ts";
@@ -520,7 +521,7 @@ export class Members extends Servers {
         if (isRefusal(error)) answers += 1;
         if (isRefusal(error) && !hasList) this.#refusal = error;
         // An error without a cause is a timeout. A node that is only slow may soon be the leader.
-        if (!(error instanceof Error) || error.cause === undefined) return;
+        if (!isError(error) || error.cause === undefined) return;
         this.failed(address);
         this.silence = error.message;
       }

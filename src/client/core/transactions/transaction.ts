@@ -2,6 +2,7 @@
  * The public types of transactions, for both clients. Logs and queues are typed structurally, so
  * that each call infers its types from the log or queue that it gets.
  */
+import type { Milliseconds } from "../../../common/time-values.ts";
 import type { BaseAppendOptions } from "../options/append-options.ts";
 import type { RecordInput } from "../options/record-input.ts";
 import type { Delay } from "../queues/delay.ts";
@@ -17,7 +18,7 @@ export interface BaseTransactionOptions<CursorItem> {
    * The timeout for the whole transaction, including retries, in milliseconds. Default: the
    * client's `deliveryTimeoutMs`. A commit that has started may take up to a second longer.
    */
-  readonly timeoutMs?: number | undefined;
+  readonly timeoutMs?: Milliseconds | undefined;
   /**
    * Cancels the transaction, which then throws the signal's reason. If the commit has started, it
    * throws a `ProglogError` instead, whose `outcome` says what happened to the writes.

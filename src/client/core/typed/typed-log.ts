@@ -18,6 +18,7 @@ import type { Keyed } from "../keys/table.ts";
 import { LogBase, partsOf } from "../log-base.ts";
 import type { RecordTransport } from "../log-base.ts";
 import type { LogLookup } from "../log-lookup.ts";
+import { arrayOf } from "../options/iterables.ts";
 import { refuseUnknownOptions } from "../options/known-options.ts";
 import type { JsonValue, RecordInput } from "../options/record-input.ts";
 import { warnOfErasure } from "./invalid-values.ts";
@@ -93,13 +94,11 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
    * @throws ProglogError `invalid-value`; the errors of the log's `produceBatch`.
    */
   produceBatch(
-    records: readonly TypedInput<Input>[],
+    records: Iterable<TypedInput<Input>>,
     options?: K["batchOptions"],
   ): Promise<K["batchReceipt"]> {
     try {
-      const isList: boolean = Array.isArray(records);
-      if (!isList) throw invalid("A batch must be an array of records.");
-      const inputs = records.map((record) => this.#inputOf(record));
+      const inputs = arrayOf(records, "A batch").map((record) => this.#inputOf(record));
       return this.#plain.produceBatch(inputs, options);
     } catch (error) {
       return failAppend(partsOf(this), options?.after, error);

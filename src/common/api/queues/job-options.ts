@@ -4,6 +4,7 @@
  */
 import { ProglogError } from "../../errors.ts";
 import { millisecondsHint } from "../../text/duration.ts";
+import { msOf } from "../../time-values.ts";
 import type { KeyCondition, Unique } from "../keys/keys.ts";
 import type { Priority } from "./queues.ts";
 import { priorities, queueRanges } from "./queues.ts";
@@ -47,7 +48,7 @@ function invalid(field: string, rest: string, hint = ""): ProglogError {
 export function headersOfRules(given: Given): Record<string, string> {
   const headers: Record<string, string> = {};
   for (const name of ruleNames) {
-    const value = given[name];
+    const value = name === "backoffMs" ? msOf(given[name], name) : given[name];
     if (value === undefined) continue;
     if (isValid(name, value)) headers[ruleHeaders[name]] = String(value);
     else if (name === "priority") throw invalid(name, `must be one of ${priorities.join(", ")}`);

@@ -41,7 +41,7 @@ export class Guarantees {
   }
 
   #deadlineOf({ beganMs, options }: CarelessCall): number {
-    return beganMs + (options.timeoutMs ?? this.#plan.grpc.deliveryTimeoutMs);
+    return beganMs + Number(options.timeoutMs ?? this.#plan.grpc.deliveryTimeoutMs);
   }
 
   #checkRecords(call: CarelessCall): void {

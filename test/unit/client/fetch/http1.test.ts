@@ -1,0 +1,61 @@
+/** Behind a TLS proxy that offers HTTP/2, a request that is given up still loses its connection. */
+import { once } from "node:events";
+import { createSecureServer } from "node:http2";
+import type { AddressInfo } from "node:net";
+import { getCACertificates, setDefaultCACertificates } from "node:tls";
+
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { HttpClient } from "../../../../src/client/http.ts";
+import { until } from "../../../support/cluster/poll.ts";
+import { TestAuthority } from "../../../support/security/certificates.ts";
+
+/** A proxy that never answers. */
+async function silentProxy() {
+  const { ca, cert, key } = await (await TestAuthority.make()).node();
+  const trusted = getCACertificates();
+  setDefaultCACertificates([ca]);
+  const requests: { version: string; isClosed: boolean }[] = [];
+  const server = createSecureServer({ cert, key, allowHTTP1: true }, ({ httpVersion, socket }) => {
+    const request = { version: httpVersion, isClosed: false };
+    requests.push(request);
+    socket.once("close", () => (request.isClosed = true));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => {
+    setDefaultCACertificates(trusted);
+    server.close();
+  });
+  return { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, requests };
+}
+
+const ownFetch: typeof fetch = async (url, init) => fetch(url, { ...init, cache: "no-store" });
+
+test.each([
+  ["the platform's fetch", {}],
+  ["a token", { token: "secret" }],
+  ["the program's own fetch", { fetch: ownFetch }],
+])("with %s, giving up closes the connection", async (_, options) => {
+  const { url, requests } = await silentProxy();
+  await using client = new HttpClient({ servers: [url], ...options });
+  const ending = new AbortController();
+  const reading = client.read(0, { signal: ending.signal, timeoutMs: 60_000 }).catch(String);
+  const request = await until("a request", async () => requests[0]);
+  expect(request.version).toBe("1.1");
+  ending.abort();
+  await reading;
+  await client.close();
+  await until("its connection to close", async () => request.isClosed || undefined);
+});
+
+test("requests still pass through the program's global dispatcher", async () => {
+  const { url, requests } = await silentProxy();
+  new Headers();
+  const dispatcher = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.2"));
+  const dispatch = vi.spyOn(dispatcher, "dispatch");
+  onTestFinished(() => dispatch.mockRestore());
+  await using client = new HttpClient({ servers: [url] });
+  client.read(0).catch(String);
+  await until("a request", async () => requests[0]);
+  expect(dispatch.mock.calls[0]?.[0]).toMatchObject({ origin: url });
+});
