@@ -28,6 +28,20 @@ test.each(Object.entries(entries))(
   },
 );
 
+/** Each export of the entry points, with one line for each member. */
+function blocks(): string[] {
+  return Object.values(entries).flatMap((entry) => exportsOf(entry).split(/\n(?! )/));
+}
+
+test("every option for a length of time takes a Temporal.Duration", () => {
+  const inputs = blocks().filter((block) => /^\w*(Options|Spec|Filter|Part|NewJob)\n/.test(block));
+  const lengths = inputs.flatMap(
+    (block) => block.match(/^ +\w+Ms(Max)?\??: (?!boolean).*/gm) ?? [],
+  );
+  expect(lengths.length).toBeGreaterThan(100);
+  expect(lengths.filter((line) => !/Milliseconds|Temporal\.Duration/.test(line))).toEqual([]);
+});
+
 test("/openapi.json says what it did", async () => {
   const { paths, components, ...rest } = openApi;
   const { schemas, ...others } = components;

@@ -152,12 +152,13 @@ test("a SuppressedError counts as both of its errors", async () => {
   await cluster.advance(1000);
   const [plain, early, late] = await all(queue.dead());
   expect(plain).toMatchObject({ attempt: 2, error: "deadlock" });
-  expect(plain?.errorDetails).toMatch(/^TypeError\nfollowed by Error: the rollback failed\nat /);
+  expect(plain?.errorDetails).toMatch(/^TypeError\ncaused by Error: the rollback failed\nat /);
   expect(early).toMatchObject({ attempt: 1, error: "bad order" });
   expect(late).toMatchObject({
     attempt: 1,
     errorDetails: expect.stringContaining("closed account"),
   });
+  expect(await all(queue.dead({ error: "rollback" }))).toHaveLength(2);
   expect(await queue.job(3)).toMatchObject({ state: "delayed", attempt: 0 });
 });
 
