@@ -9,8 +9,8 @@ import { promisify } from "node:util";
 
 import { isOffline, userCache } from "./on-demand.ts";
 
-/** The commit of 0.12.0. */
-const commit = "75666ae2";
+/** The commit of 0.13.0. */
+const commit = "56978d47";
 const root = join(import.meta.dirname, "../..");
 
 async function run(command: string, cwd: string): Promise<unknown> {

@@ -7,6 +7,6 @@ version: 0.13.0
 appVersion: "0.13.0"
 annotations:
   # The oldest release whose nodes can be in one cluster with those of appVersion.
-  proglog/rolling-upgrade-from: "0.12.0"
+  proglog/rolling-upgrade-from: "0.13.0"
 kubeVersion: ">=1.27.0-0"
 keywords: [raft, commit-log, replicated-log]

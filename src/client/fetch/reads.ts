@@ -94,12 +94,11 @@ export class HttpReads implements ReadSource<LineBatch> {
     return (server, offset, range) => {
       const { consistency, purgeCount, limit } = range;
       const from = offset === 0 && findsOwnStart(range) ? "earliest" : offset;
-      const pathFor = (shards?: string): string =>
-        this.#path({ from, follow, consistency, purgeCount, ...range.match, shards });
-      const paths = { path: pathFor(match?.shards && [...match.shards.keys()].join()), pathFor };
+      const shards = match?.shards && [...match.shards.keys()].join();
+      const path = this.#path({ from, follow, consistency, purgeCount, ...range.match, shards });
       const openMs = limit.timeoutMs ?? log.calls.parts.readTimeoutMs;
       const isByKey = match !== undefined;
-      return new HttpStream({ server, transport, ...paths, isByKey, openMs, signal, place });
+      return new HttpStream({ server, transport, path, isByKey, openMs, signal, place });
     };
   }
 

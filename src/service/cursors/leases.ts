@@ -86,12 +86,6 @@ export class Leases {
     );
   }
 
-  async #expire(lease: Lease): Promise<void> {
-    const canLapse = lease.consumer === undefined && (await this.#replica.formats.tryNewest());
-    // The holder may have renewed its claim meanwhile.
-    if (this.isExpired(lease)) await this.end(lease, canLapse ? "lapse" : "release");
-  }
-
   /** While this node leads, watches the leases, if there are any. */
   watch(): void {
     if (this.#leadsSinceMs === undefined || this.#timer !== undefined) return;
@@ -141,7 +135,7 @@ export class Leases {
     const all = this.#all();
     const keys = new Set(all.map(keyOf));
     for (const key of this.#deadlines.keys()) if (!keys.has(key)) this.#deadlines.delete(key);
-    for (const lease of all) if (this.isExpired(lease)) void this.#expire(lease);
+    for (const lease of all) if (this.isExpired(lease)) void this.end(lease, "lapse");
   }
 
   /** Free shards must not wait for a consumer that hangs or has crashed. */

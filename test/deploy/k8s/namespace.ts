@@ -92,9 +92,7 @@ export class Namespace {
   }
 
   async install(values: Values = {}, chart = chartDirectory): Promise<string> {
-    // Older charts don't know the value, and are open without it.
-    const all = chart === chartDirectory ? { ...open, ...values } : values;
-    return this.run(["helm", "install", "log", chart, ...valueFlags(all)]);
+    return this.run(["helm", "install", "log", chart, ...valueFlags({ ...open, ...values })]);
   }
 
   /** Upgrades with `--reuse-values`. */

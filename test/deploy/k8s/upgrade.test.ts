@@ -21,7 +21,7 @@ beforeEach((context) => {
 
 const releases = join(import.meta.dirname, "releases");
 /** The chart of the last release, as it was released. */
-const lastChart = join(releases, "0.12.0.tgz");
+const lastChart = join(releases, "0.13.0.tgz");
 
 async function installed(
   values: Readonly<Record<string, unknown>> = {},
@@ -53,18 +53,7 @@ test("the last release upgrades with its values, keeps its volumes, and can go b
   expect(await namespace.list("persistentvolumeclaims")).toEqual(claims);
   await namespace.run(["helm", "rollback", "log"]);
   await namespace.untilRolledOut();
-  expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.12.0"));
-});
-
-test("an open release of the last chart upgrades only with allowUnauthenticated", async () => {
-  const release = await installed({ "gateway.enabled": true }, lastChart);
-  const { namespace } = release;
-  const before = await release.ids();
-  await expect(namespace.upgrade(next)).rejects.toThrow("allowUnauthenticated");
-  expect(await release.ids()).toEqual(before);
-  await namespace.upgrade({ ...next, ...open });
-  await namespace.untilRolledOut();
-  expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
+  expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.13.0"));
 });
 
 describe("an older release", () => {
@@ -76,7 +65,7 @@ describe("an older release", () => {
     const chart = join(namespace.directory, "proglog");
     copyFileSync(join(releases, "0.1.0-values.yaml"), join(chart, "values.yaml"));
     const description = join(chart, "Chart.yaml");
-    writeFileSync(description, readFileSync(description, "utf8").replaceAll("0.12.0", "0.1.0"));
+    writeFileSync(description, readFileSync(description, "utf8").replaceAll("0.13.0", "0.1.0"));
     await namespace.install(values, chart);
     await namespace.kubectl("annotate", set, "proglog/replicas-", "proglog/rollout-");
     await namespace.untilRolledOut();
@@ -105,7 +94,7 @@ describe("an older release", () => {
 
   test("isn't told to scale to 0 if that would delete its volumes", async () => {
     const { namespace } = await installedFirst({ "persistence.retention.whenScaled": "Delete" });
-    const refusal = await namespace.upgrade({ ...next, ...open }).catch(String);
+    const refusal = await namespace.upgrade(next).catch(String);
     expect(refusal).toContain("would delete every volume");
     expect(refusal).not.toContain("--replicas=0");
   });

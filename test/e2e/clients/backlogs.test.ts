@@ -192,15 +192,11 @@ describe.each([
     },
   );
 
-  test.each([
-    ["filters", false],
-    ["refuses the parameter, as 0.12.0 does", true],
-  ])("a group of two handles each record once if the server %s", async (_, isRefused) => {
-    const cursor = `${name.slice(2)}-${isRefused}`;
+  test("a group of two gets and handles each record once", async () => {
+    const cursor = `${name.slice(2)}-pair`;
     let sentCount = 0;
     const watched: typeof fetch = async (url, init) => {
-      const isByShard = typeof url === "string" && url.includes("shards=");
-      const answer = await fetch(isByShard && isRefused ? `${url}&shards=` : url, init);
+      const answer = await fetch(url, init);
       const count = (chunk: Uint8Array, next: TransformStreamDefaultController): void => {
         sentCount += Buffer.from(chunk).toString().split('"message"').length - 1;
         next.enqueue(chunk);
@@ -233,6 +229,6 @@ describe.each([
       .toEqual(stored);
     stopping.abort();
     await ended;
-    expect(Math.round(sentCount / count)).toBe(isRefused ? 2 : 1);
+    expect(Math.round(sentCount / count)).toBe(1);
   });
 });

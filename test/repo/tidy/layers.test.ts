@@ -87,11 +87,11 @@ describe("the check", () => {
   test.each([
     ["src/service/a.ts", "if (format >= formatFor.holes) return;", 1],
     ["src/kafka/a.ts", "// Release 0.3.0 ignores this.", 1],
-    ["src/client/a.ts", "// A node before 0.11.0 refuses it.", 1],
-    ["src/http/a.ts", "/** It needs disk\n * format 10. */", 1],
+    ["src/client/a.ts", "// A node of 0.12.0 refuses it.", 1],
+    ["src/http/a.ts", "/** It needs disk\n * format 11. */", 1],
     ["src/gateway/a.ts", "// An older server drops the field.", 1],
     ["src/service/a.ts", "if (replica.state.format < 4) return;", 1],
-    ["src/http/a.ts", '// 0.12.0 has format 11, and listens on "127.0.0.1" or "0.0.0.0".', 0],
+    ["src/http/a.ts", '// 0.13.0 has format 12, and listens on "127.0.0.1" or "0.0.0.0".', 0],
     ["src/storage/a.ts", "if (format >= formatFor.holes) return; // Release 0.3.0", 0],
   ])("finds old releases in %s with %j: %i", (path, text, count) => {
     expect(findOldReleases([{ path, text }])).toHaveLength(count);

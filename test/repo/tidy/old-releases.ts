@@ -8,9 +8,9 @@ const storedData =
 
 const signs = [
   /\bformatFor\b/,
-  /\bformat (?:[<>]=?|===) (?:[1-9]|10)\b/,
-  /(?<![\d.])0\.(?:[1-9]|1[01])\.\d(?![\d.]\d)/,
-  /\bformats?[\s*/]+(?:[1-9]|10)\b/i,
+  /\bformat (?:[<>]=?|===) (?:[1-9]|1[01])\b/,
+  /(?<![\d.])0\.(?:[1-9]|1[0-2])\.\d(?![\d.]\d)/,
+  /\bformats?[\s*/]+(?:[1-9]|1[01])\b/i,
   /\b(?:older|earlier)[\s*/]+(?:release|server|node|gateway|client)s?\b/i,
 ];
 

@@ -1,5 +1,5 @@
 /** Planted bugs in the raise of an old disk format. */
-import { formatFor, formatVersionMin } from "../../../src/common/formats.ts";
+import { formatFor } from "../../../src/common/formats.ts";
 import type { Mutant } from "./mutant.ts";
 
 export const upgradeMutants: readonly Mutant[] = [
@@ -19,15 +19,6 @@ export const upgradeMutants: readonly Mutant[] = [
     find: "this.formats.isPending && this.#hasAppliedOwnEntry",
     replace: "false",
     needs: ({ upgrade }) => upgrade?.staysFull === true,
-  },
-  {
-    name: "upgrade-leaves-old-members-behind",
-    rule: "R-L1",
-    why: "a lapse or a deleted queue starts a format that a member of the last release can't read",
-    file: "src/replica/formats.ts",
-    find: "if (format > this.#min) this.#checkMembers(format);",
-    replace: "",
-    needs: ({ upgrade }) => upgrade?.isRolling === true && upgrade.format === formatVersionMin,
   },
   {
     name: "upgrade-forgets-idempotency-keys",

@@ -1,26 +1,32 @@
 /**
  * An upgrade from an old disk format. Nodes first run with `limits.format`, and store what that
  * format can hold. They then restart without the limit, while clients and faults continue, and a
- * leader raises the format to `formatVersionMin`. A lapsed claim or a deleted queue raises it to the
- * newest one. In the end, every member must have that format, and its features must work. The run's
- * usual checks cover the records.
+ * leader raises the format to `formatVersionMin`. In the end, every member must have the newest
+ * format, and its features must work. The run's usual checks cover the records.
  */
 import type { NodeCoreParts } from "../../../src/agent/node-core.ts";
 import type { Client } from "../../../src/client/client.ts";
 import { formatFor, formatVersionMin } from "../../../src/common/formats.ts";
 import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.ts";
 import { SeededRandom } from "../../../src/testing/seeded-random.ts";
-import type { SimulatedNode } from "../../../src/testing/simulated/node.ts";
+import type { NodeLife, SimulatedNode } from "../../../src/testing/simulated/node.ts";
 import type { SimulatedProcess } from "../../../src/testing/simulated/process.ts";
 import type { Faults } from "../faults.ts";
-import { SimulatedCaller } from "../programs/caller.ts";
 import { SimulatedProgram } from "../programs/programs.ts";
 import type { World } from "../world.ts";
 import type { UpgradePlan } from "./plan.ts";
 import { Raise } from "./raise.ts";
 import { Strikes } from "./strikes.ts";
 
-const retryMs = 200;
+/** Before format 12, a leader released an expired claim. */
+function releaseInsteadOfLapse({ core: { replica } }: NodeLife): void {
+  if (Object.hasOwn(replica, "change")) return;
+  const change = replica.change.bind(replica);
+  replica.change = async (name, given, weight) => {
+    const isLapse = "type" in given && given.type === "lapse";
+    return change(name, isLapse ? { ...given, type: "release" } : given, weight);
+  };
+}
 
 async function deleteQueue(client: Client): Promise<void> {
   const queue = client.queue("deleted", { from: "latest" });
@@ -34,7 +40,6 @@ export class Upgrade {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #strikes: Strikes;
-  readonly #caller: SimulatedCaller;
   /** The nodes whose next start is without the limit. */
   readonly #upgraded = new Set<SimulatedNode>();
   /** The processes that have started with the limit. */
@@ -43,7 +48,6 @@ export class Upgrade {
   readonly #deferred: (() => void)[] = [];
   #laggard: SimulatedNode | undefined;
   #hasBegun = false;
-  #isOver = false;
   #tryCount = 0;
 
   constructor(world: World, faults: Faults, plan: UpgradePlan) {
@@ -51,7 +55,6 @@ export class Upgrade {
     this.raise = new Raise(world, (node) => this.#upgraded.has(node) && !this.#isLimited(node));
     this.#world = world;
     this.#random = new SeededRandom(world.plan.seed, "upgrade");
-    this.#caller = new SimulatedCaller(world, "raiser");
     this.#strikes = new Strikes(world, faults, plan.strikes);
   }
 
@@ -93,39 +96,11 @@ export class Upgrade {
     this.#world.count(isRolling ? "rolling upgrades" : "upgrades of all nodes at once");
     if (staysFull) this.#leaveOnlyReserves();
     if (laggardReturns === "with the upgrade") this.#startLaggard();
-    this.from(formatVersionMin, () => void this.#askForNewestFormat());
     let delayMs = 0;
     for (const node of this.#random.shuffled(nodes)) {
       simulation.schedule(delayMs, () => this.#restart(node));
       if (isRolling) delayMs += this.#random.exponential(1.5 * plan.options.electionTimeoutMs);
     }
-  }
-
-  /** Deletes queues, or lets claims lapse, until one of them has raised the format. */
-  async #askForNewestFormat(): Promise<void> {
-    const program = new SimulatedProgram(this.#world, "raiser");
-    const isByLapse = this.#random.chance(0.5);
-    const { simulation } = this.#world;
-    while (!this.#isOver && this.raise.applied < formatVersionMax) {
-      await program.insist(async (client) => {
-        // A change would raise the format too, and hide whether a leader does that by itself.
-        const isEarly = this.plan.staysFull && this.raise.applied < formatVersionMin;
-        if (this.#isOver || isEarly) return;
-        await (isByLapse ? this.#abandonClaim() : deleteQueue(client));
-      });
-      await new Promise<void>((resolve) => void simulation.schedule(retryMs, resolve));
-    }
-    await program.close();
-  }
-
-  async #abandonClaim(): Promise<void> {
-    const { nodes, plan } = this.#world;
-    const place = { log: "default", name: "abandoned" };
-    const { host } = this.#random.pick(nodes);
-    await this.#caller.call(host, plan.clients.timeoutMs, async ({ cursors }) => {
-      await cursors.change({ type: "put", ...place, offset: 0 });
-      await cursors.change({ type: "claim", ...place, holder: "raiser", leaseMs: 1000 });
-    });
   }
 
   /** Appends are refused then, but the raise must succeed. Without it, nothing can be deleted. */
@@ -163,9 +138,7 @@ export class Upgrade {
   /** Call this after each step of a node. */
   look(node: SimulatedNode): void {
     const { nodes } = this.#world;
-    // As a leader, an earlier release never asks for the newest format.
-    if (this.#isLimited(node) && node.life !== undefined)
-      node.life.core.replica.formats.tryNewest = async () => false;
+    if (this.#isLimited(node) && node.life !== undefined) releaseInsteadOfLapse(node.life);
     if (!this.#hasBegun) {
       const { format = 1 } = node.life?.core.replica.state ?? {};
       if (format <= this.plan.format) return;
@@ -180,7 +153,6 @@ export class Upgrade {
 
   /** Ends the faults, and the processes that still have the limit. */
   end(): void {
-    this.#isOver = true;
     this.#strikes.end();
     this.#deferred.length = 0;
     for (const node of this.#world.nodes) {
@@ -193,7 +165,7 @@ export class Upgrade {
   async useNewFeatures(): Promise<void> {
     const program = new SimulatedProgram(this.#world, "upgrader");
     await program.insist(async (client) => this.#shareCursor(client));
-    while (this.raise.applied < formatVersionMax) await program.insist(deleteQueue);
+    await program.insist(deleteQueue);
     await program.close();
   }
 

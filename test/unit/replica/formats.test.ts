@@ -45,10 +45,10 @@ async function stuckAtRaise(): Promise<Replica> {
   await append(old);
   await until(() => net.replica("n2").appliedIndex === old.appliedIndex || undefined);
   for (const { id } of net.members) await net.stop(id);
-  net.format = 11;
+  net.format = 12;
   net.passes = (message) => !hasCommand(message);
   const members = await Promise.all(["n1", "n2"].map(async (id) => net.start(id)));
-  return until(() => members.find(({ formats }) => formats.needed === 11));
+  return until(() => members.find(({ formats }) => formats.needed === 12));
 }
 
 describe("the leader of a cluster with an old format", () => {
@@ -56,7 +56,7 @@ describe("the leader of a cluster with an old format", () => {
     await stuckAtRaise();
     net.passes = () => true;
     const members = [net.replica("n1"), net.replica("n2"), await net.start("n3")];
-    await until(() => members.every(({ state }) => state.format === 11) || undefined);
+    await until(() => members.every(({ state }) => state.format === 12) || undefined);
     expect(members.map(({ logs }) => logs.default.endOffset)).toEqual([1, 1, 1]);
   });
 
@@ -73,7 +73,7 @@ describe("the leader of a cluster with an old format", () => {
     expect(leader.status().lastIndex).toBe(lastIndex);
     expect(leader.hasAppliedInTerm).toBe(false);
     net.passes = () => true;
-    expect([await appending, await confirming, ...formats]).toEqual([11, 11, 11]);
+    expect([await appending, await confirming, ...formats]).toEqual([12, 12, 12]);
   });
 
   test("fails a waiting append as not applied if it loses the lead", async () => {
@@ -84,11 +84,11 @@ describe("the leader of a cluster with an old format", () => {
   });
 
   test("tries again if its entry is refused", async () => {
-    const old = await startWith(10);
+    const old = await startWith(11);
     await net.stop("n2");
     await net.stop("n3");
     await net.stop(old.status().id);
-    net.format = 11;
+    net.format = 12;
     // During a handover, a leader refuses all entries. This one never ends in an election.
     net.passes = ({ type }) => type !== "timeoutNow";
     const members = await Promise.all(net.members.map(async ({ id }) => net.start(id)));
@@ -100,12 +100,12 @@ describe("the leader of a cluster with an old format", () => {
       }
     });
     expect(await handover.ended).toBe("failed");
-    await until(() => members.every(({ state }) => state.format === 11) || undefined);
+    await until(() => members.every(({ state }) => state.format === 12) || undefined);
   });
 });
 
 test("a cluster with the current format gets no entry for it", async () => {
-  const leader = await startWith(11);
+  const leader = await startWith(12);
   const { lastIndex } = leader.status();
   for (const { id } of net.members) net.crash(id);
   await Promise.all(net.members.map(async ({ id }) => net.start(id)));
@@ -122,43 +122,43 @@ describe("a format above the oldest one", () => {
   };
 
   test("is refused until every member knows it", async () => {
-    const leader = await startWith(10);
-    announce(leader, 11, 10);
-    await expect(leader.formats.ensure(11)).rejects.toMatchObject({
+    const leader = await startWith(11);
+    announce(leader, 12, 11);
+    await expect(leader.formats.ensure(12)).rejects.toMatchObject({
       code: "unsafe-change",
       retryable: false,
       message: expect.stringContaining("Member n3 runs a release that is too old") as unknown,
     });
-    expect(leader.formats.needed).toBe(10);
-    announce(leader, 11, 11);
-    await leader.formats.ensure(11);
-    expect(leader.state.format).toBe(11);
+    expect(leader.formats.needed).toBe(11);
+    announce(leader, 12, 12);
+    await leader.formats.ensure(12);
+    expect(leader.state.format).toBe(12);
   });
 
   test("is refused while a learner doesn't know it", async () => {
-    const leader = await startWith(10);
+    const leader = await startWith(11);
     const member = net.addMember();
     await net.start(member.id);
     await leader.changeConfiguration({ type: "addLearner", member });
     await vi.waitUntil(() => leader.isHeard(member.id), 20_000);
-    announce(leader, 11, 11, 10);
-    await expect(leader.formats.ensure(11)).rejects.toThrow("Member n4 runs a release");
+    announce(leader, 12, 12, 11);
+    await expect(leader.formats.ensure(12)).rejects.toThrow("Member n4 runs a release");
   });
 
   test("isn't raised while a member is down, but is used without it afterwards", async () => {
-    const leader = await startWith(10);
-    announce(leader, 11, 11);
+    const leader = await startWith(11);
+    announce(leader, 12, 12);
     const lose = async (): Promise<void> => {
       await net.stop("n3");
       await vi.waitUntil(() => !leader.isHeard("n3"), 20_000);
     };
     await lose();
     const refusal = { code: "unsafe-change", retryable: true };
-    await expect(leader.formats.ensure(11)).rejects.toMatchObject(refusal);
+    await expect(leader.formats.ensure(12)).rejects.toMatchObject(refusal);
     await net.start("n3");
     await vi.waitUntil(() => leader.isHeard("n3"), 20_000);
-    await leader.formats.ensure(11);
+    await leader.formats.ensure(12);
     await lose();
-    await expect(leader.formats.ensure(11)).resolves.toBeUndefined();
+    await expect(leader.formats.ensure(12)).resolves.toBeUndefined();
   });
 });

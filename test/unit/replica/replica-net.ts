@@ -118,7 +118,7 @@ interface Host {
 
 export class ReplicaNet {
   /** The disk format that a node founds the cluster with, and raises an older one to. */
-  format = 11;
+  format = 12;
   readonly members: Member[] = [];
   readonly #hosts = new Map<string, Host>();
   readonly #random: Random;

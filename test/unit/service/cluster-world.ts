@@ -31,7 +31,7 @@ export function memberOf(id: string, fields: Partial<Member> = {}): Member {
 
 /** A member as it introduces itself when it joins. */
 export function newcomerOf(member: Member): NodeInfo {
-  return { ...member, format: 11 };
+  return { ...member, format: 12 };
 }
 
 type Surroundings = Pick<ClusterParts, "self" | "clock" | "clusterId"> &
@@ -98,7 +98,7 @@ export class ClusterWorld {
   hasQuorum = true;
   isDiskLow = false;
   /** The disk format that members have to know. */
-  format = 11;
+  format = 12;
   readonly lag = { entries: 0, ms: 0 };
   readonly matched = new Map<string, number>();
   /** The members that lack entries which they had confirmed. */

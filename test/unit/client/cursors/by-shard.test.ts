@@ -71,7 +71,7 @@ test("a read by shard fails at a trimmed offset, even if the node has just read 
   expect(await first).toMatchObject({ code: "offset-trimmed" });
 });
 
-test("a consumer accepts the holes of a node that ignores its shards, as 0.12.0 does", async () => {
+test("a hole in a read by shard counts as a malformed batch", async () => {
   const hole = holeOf(0, 5, 1);
   const next = async () => Promise.resolve({ value: hole });
   const channel = { consumeBatches: () => new PulledBatches(next, () => undefined) };
@@ -83,5 +83,5 @@ test("a consumer accepts the holes of a node that ignores its shards, as 0.12.0 
       resolve();
     });
   });
-  expect(reader.take()).toBe(hole);
+  expect(() => reader.take()).toThrow("malformed batch");
 });

@@ -15,7 +15,7 @@ import { testClusterId } from "./peer-net.ts";
 function memberOf(digit: number): NodeInfo {
   const id = `00000000-0000-4000-8000-00000000000${digit}`;
   const rpcAddr = `127.0.0.1:840${digit}`;
-  return { id, name: `n${digit}`, rpcAddr, httpAddr: "", tags: {}, format: 11 };
+  return { id, name: `n${digit}`, rpcAddr, httpAddr: "", tags: {}, format: 12 };
 }
 
 const [self, peer, other] = [memberOf(1), memberOf(2), memberOf(3)];
@@ -132,8 +132,8 @@ test("a handshake reports the caller's disk format", () => {
   const { transport, open } = world();
   const heard: NodeInfo[] = [];
   transport.onPeerAddress((member) => heard.push(member));
-  open({ ...peer, format: 12 });
-  expect(heard).toEqual([{ ...peer, format: 12, kafkaAddr: "", leaderZone: "", options: {} }]);
+  open({ ...peer, format: 13 });
+  expect(heard).toEqual([{ ...peer, format: 13, kafkaAddr: "", leaderZone: "", options: {} }]);
 });
 
 test("a handshake reports the caller's Kafka address", () => {

@@ -84,7 +84,7 @@ class LoopbackNode implements PeerNode {
     const { tags = {} } = this.#options;
     const rpcAddr = `127.0.0.1:${String(this.#port)}`;
     const name = `n${this.id.slice(0, 4)}`;
-    return { id: this.id, name, rpcAddr, httpAddr: "127.0.0.1:5000", tags, format: 11 };
+    return { id: this.id, name, rpcAddr, httpAddr: "127.0.0.1:5000", tags, format: 12 };
   }
 
   async start(): Promise<void> {

@@ -54,7 +54,7 @@ function rawStream(to: Node, fields: Record<string, string> = {}): RawStream {
     "proglog-from-name": "raw",
     "proglog-from-rpc-addr": "127.0.0.1:1",
     "proglog-from-http-addr": "127.0.0.1:2",
-    "proglog-from-format": "11",
+    "proglog-from-format": "12",
     "proglog-to": to.id,
     "proglog-lane": "control",
     ...fields,

@@ -46,9 +46,9 @@ describe("a node that asks for membership", () => {
   });
 
   test.each([
-    [undefined, 11, "before 0.12.0.*Stop all such nodes"],
-    [10, 1, "before 0.12.0.*Stop all such nodes"],
-    [11, 12, "without disk format 12.*Upgrade it"],
+    [undefined, 12, "before 0.13.0.*Stop all such nodes"],
+    [11, 11, "before 0.13.0.*Stop all such nodes"],
+    [12, 13, "without disk format 13.*Upgrade it"],
   ])("is refused if it knows format %s, and the cluster has %i", async (format, used, message) => {
     const world = new ClusterWorld();
     const member = { ...memberOf("d"), format };
@@ -61,7 +61,7 @@ describe("a node that asks for membership", () => {
       message: expect.stringMatching(message) as unknown,
     });
     expect(world.changes).toEqual([]);
-    await world.cluster.join({ ...request, member: { ...member, format: 12 } });
+    await world.cluster.join({ ...request, member: { ...member, format: 13 } });
     expect(world.changes).toMatchObject([{ type: "addLearner" }]);
   });
 

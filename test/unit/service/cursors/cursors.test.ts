@@ -595,7 +595,6 @@ test("a claim stays in force if it's renewed while its lapse is being written", 
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");
   const { cursors, clock } = node;
-  await net.replica("n1").formats.tryNewest();
   await cursors.change({ ...billing, type: "put", offset: 0 });
   const claim = { ...billing, type: "claim", holder: "one", leaseMs: 1000 } as const;
   const { epoch } = await cursors.change(claim);

@@ -1,7 +1,6 @@
 /** Rewinds of queues, and what becomes of the jobs and the leases from before them. */
 import { expect, test, vi } from "vitest";
 
-import { ProglogError } from "../../../../src/common/errors.ts";
 import { delayed, hourMs, named, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
@@ -105,18 +104,6 @@ test("a start that is invalid, beyond the end or in the future changes nothing",
   for (const from of ["yesterday", 1.5, 2, future])
     await expect(rewind(world, from)).rejects.toMatchObject({ code: "invalid-request" });
   expect(await world.status()).not.toHaveProperty("rewoundAtMs");
-});
-
-test("a rewind and strict order are refused until the cluster can have format 12", async () => {
-  const world = await start();
-  const refusal = new ProglogError("unsafe-change", "A member is too old.");
-  using ensure = vi.spyOn(world.core().replica.formats, "ensure").mockRejectedValue(refusal);
-  const other = { ...named, name: "other", settings: { order: "strict" } } as const;
-  await expect(rewind(world, 0)).rejects.toBe(refusal);
-  await expect(world.set({ order: "strict" })).rejects.toBe(refusal);
-  await expect(world.run(world.queues().put(other))).rejects.toBe(refusal);
-  expect(ensure.mock.calls).toEqual([[12], [12], [12]]);
-  expect(await world.status()).toMatchObject({ order: "key" });
 });
 
 test("a paused queue isn't drained while a new leader doesn't know its running jobs", async () => {
