@@ -311,9 +311,9 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
     },
     {
       title: "Delay of the event loop",
-      description: "99 % of the delays are shorter.",
+      description: "The longest delay since the previous scrape.",
       unit: "s",
-      lines: { "{{instance}}": `nodejs_eventloop_lag_p99_seconds{${nodes}}` },
+      lines: { "{{instance}}": `nodejs_eventloop_lag_max_seconds{${nodes}}` },
     },
     {
       title: "Processors",
