@@ -5,6 +5,7 @@
  */
 import { ProglogError } from "../../common/errors.ts";
 import type { ErrorCode } from "../../common/errors.ts";
+import { networkAdvice } from "../../common/permission-model.ts";
 import { messageOf } from "../usage.ts";
 
 const noMajority =
@@ -12,7 +13,9 @@ const noMajority =
 
 /** What to do about an error, for codes whose message doesn't say it. */
 const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
-  unavailable: "Check that a node is running there, and give its gRPC address with --server.",
+  unavailable:
+    networkAdvice() ??
+    "Check that a node is running there, and give its gRPC address with --server.",
   "no-leader": noMajority,
   "no-quorum": noMajority,
   "cannot-confirm": "Without a leader, consume --local prints what one node has.",

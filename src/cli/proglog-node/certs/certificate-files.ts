@@ -264,6 +264,8 @@ function isFault(error: unknown, code: string): boolean {
 /** Says why a file can't be used. */
 function unusable(verb: "read" | "write" | "make", path: string, error: unknown): Error {
   const message = error instanceof Error ? error.message : String(error);
+  // This is Node's permission model, whose message names the cause.
+  if (isFault(error, "ERR_ACCESS_DENIED")) return new Error(`Can't ${verb} ${path}: ${message}`);
   // Node.js writes "EACCES: permission denied, open '…'".
   const [, reason = message] = /^[A-Z]+: ([^,]+)/.exec(message) ?? [];
   const remedy = "Check the path, its owner and permissions, and the disk";

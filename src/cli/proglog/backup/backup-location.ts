@@ -12,6 +12,7 @@ import { basename, dirname, isAbsolute, join, sep } from "node:path";
 import { UsageError } from "../../../common/usage-error.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import type { Random } from "../../../common/random.ts";
+import { requireSyncs } from "../../../common/permission-model.ts";
 import { fileSink, looksLikeBackup, takenMsOf } from "../../../storage/backup-file.ts";
 import type { BackupSink } from "../../../storage/backup-file.ts";
 import { DiskError, syncFile } from "../../../storage/disk/disk.ts";
@@ -105,6 +106,7 @@ export async function keepBackup<T>(
   random: Random,
   write: (sink: BackupSink) => Promise<T>,
 ): Promise<T> {
+  requireSyncs();
   const formerMs = await replacedMs(disk, name);
   const tempName = tempNameOf(name, random);
   const file = await disk.create(tempName);
