@@ -34,11 +34,13 @@ function producer(append) {
 }
 
 export const clients = {
-  /** nats.ts has created the stream. */
+  /** peers.ts has created the stream. */
   async nats(servers) {
-    const { connect } = loadPeerPackage("nats");
+    const { connect } = loadPeerPackage("@nats-io/transport-node");
     const connection = await connect({ servers, ignoreClusterUpdates: true, noAsyncTraces: true });
-    const jetstream = connection.jetstream({ timeout: 30_000 });
+    const jetstream = loadPeerPackage("@nats-io/jetstream").jetstream(connection, {
+      timeout: 30_000,
+    });
     return {
       ...producer((value) => jetstream.publish(stream, value)),
       async *consume() {

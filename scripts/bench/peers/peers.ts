@@ -78,24 +78,24 @@ async function startNats(directory: string, launch: Launch): Promise<Started> {
   return { address: leader.address, pids: { leader: leader.pid, followers } };
 }
 
-/** What `createStream` uses of the package `nats`, whose own types aren't installed. */
+/** What `createStream` uses of the packages `@nats-io/*`, whose own types aren't installed. */
 interface Nats {
-  readonly connect: (options: object) => Promise<{
-    jetstreamManager(options: object): Promise<{
-      streams: { add(settings: object): Promise<{ cluster?: { leader?: string } }> };
-    }>;
-    close(): Promise<void>;
-  }>;
+  readonly connect: (options: object) => Promise<{ close(): Promise<void> }>;
+  readonly jetstreamManager: (
+    connection: object,
+    options: object,
+  ) => Promise<{ streams: { add(settings: object): Promise<{ cluster?: { leader?: string } }> } }>;
 }
 
 /** @returns The name of the stream's leader. */
 async function createStream(servers: string[]): Promise<string> {
   const load = createRequire(await usePeerPackages());
-  const { connect } = load("nats") as Nats;
+  const { connect } = load("@nats-io/transport-node") as Pick<Nats, "connect">;
+  const { jetstreamManager } = load("@nats-io/jetstream") as Pick<Nats, "jetstreamManager">;
   const connection = await connect({ servers, ignoreClusterUpdates: true });
   try {
     return await until("JetStream to create a stream", async () => {
-      const { streams } = await connection.jetstreamManager({ timeout: 1000 });
+      const { streams } = await jetstreamManager(connection, { timeout: 1000 });
       const { cluster } = await streams.add({
         name: "bench",
         storage: "file",
