@@ -1,6 +1,6 @@
 /** The four codecs: valid input comes out whole, and no input escapes the limit or hangs. */
 import { spawnSync } from "node:child_process";
-import { gzipSync } from "node:zlib";
+import { gzipSync, zstdCompressSync } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 import type { TestContext } from "vitest";
@@ -145,4 +145,47 @@ test.each([
 ])("refuses %s at once", async (_what, codec, hex) => {
   const input = Buffer.from(hex.replaceAll(" ", ""), "hex");
   expect(await outcome(codec, input)).toBe(codes.invalidRecord);
+});
+
+describe.each([
+  ["on the event loop", 100],
+  ["on another thread", 100_000],
+])("several parts %s", (_where, length) => {
+  const plain = randomBytes(new SeededRandom(1), length, 255);
+  const twice = Buffer.concat([plain, plain]);
+  const frame = zstdCompressSync(plain);
+  const skippable = Buffer.from("502a4d18020000000102", "hex");
+
+  test.each([
+    ["gzip members", codecs.gzip, [gzipSync(plain), gzipSync(plain)]],
+    ["Zstandard frames", codecs.zstd, [frame, frame]],
+    ["frames among skippable ones", codecs.zstd, [skippable, frame, skippable, frame, skippable]],
+  ])("joins %s, and limits their sum", async (_what, codec, parts) => {
+    const input = Buffer.concat(parts);
+    const output = await outcome(codec, input);
+    expect(typeof output === "number" ? output : output.equals(twice)).toBe(true);
+    expect(await outcome(codec, input, twice.length - 1)).toBe(codes.messageTooLarge);
+  });
+
+  test.each([
+    ["a frame that is cut short", frame.subarray(0, -1)],
+    ["half of a frame's magic number", frame.subarray(0, 2)],
+    ["a skippable frame that is cut short", skippable.subarray(0, -1)],
+    ["a zero byte and another frame", Buffer.concat([Buffer.of(0), frame])],
+  ])("refuses %s after a Zstandard frame", async (_what, rest) => {
+    expect(await outcome(codecs.zstd, Buffer.concat([frame, rest]))).toBe(codes.invalidRecord);
+  });
+});
+
+test("Zstandard may use the window of its highest level, 128 MiB, but no larger one", async () => {
+  const frameWith = (power: number) =>
+    Buffer.from(`28b52ffd00${((power - 10) << 3).toString(16)}09000041`, "hex");
+  expect(await outcome(codecs.zstd, frameWith(27))).toEqual(Buffer.from("A"));
+  expect(await outcome(codecs.zstd, frameWith(28))).toBe(codes.invalidRecord);
+});
+
+test("stops at the limit of a Zstandard frame that would fill 16 GiB", async () => {
+  // Each block repeats one byte for 128 KiB.
+  const input = Buffer.from(`28b52ffd0038${"02001041".repeat(2 ** 17)}010000`, "hex");
+  expect(await outcome(codecs.zstd, input)).toBe(codes.messageTooLarge);
 });
