@@ -5,7 +5,7 @@
  * A good status alone never counts as success: S3 sends some errors with 200, and so does a web
  * server at a wrong address. Each call looks for the part of the answer that proves its effect.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { Agent as HttpAgent } from "node:http";
 
@@ -104,7 +104,7 @@ function withMd5(command: DeleteObjectsCommand): DeleteObjectsCommand {
     (next) => async (call) => {
       const request = call.request as { headers: Record<string, string>; body: string };
       const kept = Object.entries(request.headers).filter(([name]) => !name.includes("-checksum-"));
-      const md5 = createHash("md5").update(request.body).digest("base64");
+      const md5 = hash("md5", request.body, "base64");
       request.headers = { ...Object.fromEntries(kept), "content-md5": md5 };
       return next(call);
     },

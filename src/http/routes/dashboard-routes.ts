@@ -5,7 +5,7 @@
  * may have written the records and names that it shows. The files don't change while the node runs.
  * Each file has a strong ETag, so browsers fetch the file again only after an upgrade.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
 
@@ -168,7 +168,7 @@ function sendAsset(exchange: Exchange, name: string): void {
 function assetOf(name: string, isPacked: boolean): Asset {
   const content = Buffer.from(dashboardAssets[name] ?? "");
   const body = isPacked ? gzipSync(content) : content;
-  const tag = `"${createHash("sha256").update(body).digest("base64url")}"`;
+  const tag = `"${hash("sha256", body, "base64url")}"`;
   const headers = {
     "Cache-Control": "no-cache",
     ETag: tag,

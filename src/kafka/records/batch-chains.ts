@@ -49,10 +49,10 @@ export class BatchChains {
     const key = `${this.#numberOf(connection)}/${idAndEpoch}/${index}/${topic}`;
     const sequence = batch.readInt32BE(batchAt.sequence);
     const last = this.#newer.get(key) ?? this.#older.get(key);
-    let resolve: (isWritten: boolean) => void;
+    const { promise, resolve } = Promise.withResolvers<boolean>();
     const outcome: BatchOutcome = {
       end: (sequence + batch.readInt32BE(batchAt.count)) % wrapSequence,
-      isWritten: new Promise((done) => (resolve = done)),
+      isWritten: promise,
       errorCode: undefined,
     };
     this.#older.delete(key);

@@ -216,8 +216,7 @@ export class ObjectReads implements RemoteSegments {
       this.#requests.advance();
       return;
     }
-    let end: (error?: Error) => void = () => undefined;
-    const arrival = new Promise<Error | undefined>((resolve) => (end = resolve));
+    const { promise: arrival, resolve: end } = Promise.withResolvers<Error | undefined>();
     const wake = (error?: Error): void => {
       if (error !== undefined || isThere()) end(error);
     };
