@@ -1,9 +1,9 @@
 /**
- * Recognizes bytes, dates and errors from any realm. `instanceof` knows only its own, but Jest runs a
- * program in another realm than Node's modules, and so does a browser's frame.
+ * Recognizes bytes, dates and errors from any realm. `instanceof` knows only its own, but Jest runs
+ * a program in another realm than Node's modules, and so does a browser's frame.
  */
 
-/** True for a `Uint8Array`, and so for a `Buffer`. */
+/** True for a `Uint8Array` and its subclasses. */
 export function isBytes(value: unknown): value is Uint8Array {
   return ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === "Uint8Array";
 }

@@ -4,7 +4,7 @@
  */
 
 const timestampPattern =
-  /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?)([Zz]|[ +-]\d\d:\d\d)(?:\[[^\]]+\]){0,2}$/;
+  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?)(Z|[ +-]\d\d:\d\d)(?:\[[^\]]+\])*$/i;
 
 /**
  * Parses RFC 3339, and what Temporal writes: that may lack the seconds, and end with a zone and a

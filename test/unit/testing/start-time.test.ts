@@ -38,7 +38,7 @@ describe("startTime", () => {
     async (given) => {
       const start = TestCluster.start({ startTime: given as Date });
       await expect(start).rejects.toThrow(TestClusterError);
-      await expect(start).rejects.toThrow("startTime must be a Date in the years 1970 to 8999");
+      await expect(start).rejects.toThrow("startTime must be a time in the years 1970 to 8999");
     },
   );
 });

@@ -31,7 +31,7 @@ export interface AttemptsParts<Job extends AnyJob> {
   /** As in `JobRecords`. */
   readonly addData: ((item: never) => unknown) | undefined;
   readonly timeoutMs: number | undefined;
-  /** The async context of the call of `work()`. A handler could change that of the worker's loop. */
+  /** The async context in which `work()` was called. A handler could change that of the loop. */
   readonly inContext: InContext;
   readonly backoff: ((job: Job, error: unknown) => unknown) | undefined;
   /** Called for each failed attempt. */
