@@ -20,8 +20,8 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-L3",
     why: "a consumer that blocks for longer than its lease fails, although it has no rival",
     file: "src/service/cursors/leases.ts",
-    find: 'canLapse ? "lapse" : "release"',
-    replace: '"release"',
+    find: 'this.end(lease, "lapse")',
+    replace: "this.end(lease)",
   },
   {
     name: "old-handle-moves-new-cursors",
