@@ -11,7 +11,7 @@ import type { Loopback } from "./loopback.ts";
 import { startProxy } from "./peer/peer-net.ts";
 
 const addresses = { rpcAddr: "127.0.0.1:8401", httpAddr: "127.0.0.1:5001" };
-const other = { id: "two", name: "two", ...addresses, format: 11 };
+const other = { id: "two", name: "two", ...addresses, format: 12 };
 
 /** Lets the other node answer at its address. It has no cluster yet. */
 function runOther({ world }: Loopback, member: NodeInfo = other): void {
