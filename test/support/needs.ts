@@ -22,6 +22,7 @@ export const needs = {
   nginx: "nginx",
   openssl: "the command openssl",
   prometheus: "Prometheus, and promtool",
+  redis: "redis-server",
   registry: "a package registry",
   syslog: "syslog-ng with its HTTP module",
   wine: "Wine, binutils, and root for a network namespace",

@@ -1,5 +1,5 @@
 /**
- * The rows of docs/guide/from-bullmq.md as small programs, which bullmq-guide.mjs runs.
+ * The rows of docs/guide/from-bullmq.md as small programs, which bullmq-guide.test.ts runs.
  *
  * A row returns what it has seen. That must be `same` on both systems, or else `differs` has
  * BullMQ's answer and proglog's. The guide names each such difference.
@@ -8,10 +8,8 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { GiveUp, RetryAfter } from "proglog";
 
-import { until } from "../../../test/support/cluster/poll.ts";
-import { loadPeerPackage } from "./load-package.mjs";
+import { until } from "../../../support/cluster/poll.ts";
 
-const { DelayedError, UnrecoverableError } = loadPeerPackage("bullmq");
 const hour = 3_600_000;
 const wait = { waitMs: 20_000 };
 const unique = { key: "ada", unique: true };
@@ -267,10 +265,10 @@ export const rows = {
   UnrecoverableError: {
     same: 1,
     ...both(
-      (side, Final) =>
-        attemptsOf(side, { job: { attempts: 3 }, handler: () => Promise.reject(new Final("no")) }),
-      UnrecoverableError,
-      GiveUp,
+      (side, errorOf) =>
+        attemptsOf(side, { job: { attempts: 3 }, handler: () => Promise.reject(errorOf(side)) }),
+      ({ bullmq }) => new bullmq.UnrecoverableError("no"),
+      () => new GiveUp("no"),
     ),
   },
   moveToDelayed: {
@@ -279,11 +277,11 @@ export const rows = {
       (side, putOff) =>
         attemptsOf(side, {
           job: { attempts: 1 },
-          handler: (job) => side.runs.length < 3 && putOff(job),
+          handler: (job) => side.runs.length < 3 && putOff(job, side),
         }),
-      async (job) => {
+      async (job, { bullmq }) => {
         await job.moveToDelayed(Date.now() + 50, job.token);
-        throw new DelayedError();
+        throw new bullmq.DelayedError();
       },
       () => Promise.reject(new RetryAfter(50)),
     ),

@@ -1,31 +1,24 @@
-/**
- * Runs the rows of "Coming from BullMQ" on BullMQ and on proglog, and fails if one doesn't hold. It
- * starts its own Redis and node, so it needs redis-server and a build:
- *
- *     node scripts/bench/peers/bullmq-guide.mjs [part of a row's name]
- */
+/** Runs a row of bullmq-rows.mjs on BullMQ and on proglog, behind the same few functions. */
+import { createRequire } from "node:module";
 import { setTimeout as pause } from "node:timers/promises";
-import { inspect, isDeepStrictEqual } from "node:util";
 
 import { Client } from "proglog";
 
-import { TestCluster } from "../../../test/support/cluster/harness.ts";
-import { until } from "../../../test/support/cluster/poll.ts";
-import { redisMissing, redisVersion, withRedis } from "../queues/bullmq.ts";
-import { loadPeerPackage } from "./load-package.mjs";
-import { usePeerPackages } from "./packages.ts";
+import { until } from "../../../support/cluster/poll.ts";
+import { rows } from "./bullmq-rows.mjs";
 
 /** How long a row watches for a job that shouldn't start. */
 const quietMs = 300;
 const ignore = () => undefined;
 
-async function openBullmq(name, port) {
-  const { Queue, QueueEvents, Worker } = loadPeerPackage("bullmq");
+async function openBullmq(name, port, bullmq) {
+  const { Queue, QueueEvents, Worker } = bullmq;
   const place = { connection: { host: "127.0.0.1", port } };
   const [queue, events] = [new Queue(name, place), new QueueEvents(name, place)];
   const workers = [];
   await events.waitUntilReady();
   return {
+    bullmq,
     queue,
     events,
     add: async (data, { delayMs: delay, ...options } = {}) =>
@@ -96,27 +89,15 @@ async function observe(program, system) {
   }
 }
 
-if (redisVersion() === undefined) throw new Error(redisMissing);
-await usePeerPackages();
-const { rows } = await import("./bullmq-rows.mjs");
-const wanted = Object.entries(rows).filter(([title]) => title.includes(process.argv[2] ?? ""));
-if (wanted.length === 0) throw new Error("No row has this text in its name.");
-const cluster = await TestCluster.start({ nodeCount: 1 });
-await withRedis(cluster.directory, async (port) => {
-  for (const [nth, [title, row]] of wanted.entries()) {
-    const name = `row-${nth}`;
-    const seen = [
-      await observe(row.bullmq, await openBullmq(name, port)),
-      await observe(row.proglog, await openProglog(name, cluster.node(0).rpcAddr, row.settings)),
-    ];
-    const isRight = isDeepStrictEqual(seen, row.differs ?? [row.same, row.same]);
-    const kind = row.differs === undefined ? "same" : "differs";
-    const [theirs, ours] = seen.map((one) =>
-      inspect(one, { breakLength: Infinity, compact: true }),
-    );
-    process.stdout.write(
-      `${isRight ? kind : "WRONG"}\t${title}: BullMQ ${theirs}, proglog ${ours}\n`,
-    );
-    if (!isRight) process.exitCode = 1;
-  }
-}).finally(() => cluster.close());
+export const titles = Object.keys(rows);
+
+export async function runRow(title, { manifest, redisPort, server }) {
+  const row = rows[title];
+  const name = `row-${titles.indexOf(title)}`;
+  const bullmq = createRequire(manifest)("bullmq");
+  const seen = [
+    await observe(row.bullmq, await openBullmq(name, redisPort, bullmq)),
+    await observe(row.proglog, await openProglog(name, server, row.settings)),
+  ];
+  return { seen, expected: row.differs ?? [row.same, row.same] };
+}
