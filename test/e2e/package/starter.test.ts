@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { promisify, stripVTControlCharacters } from "node:util";
 
 import { expect, onTestFinished, test } from "vitest";
 
@@ -69,8 +69,9 @@ test(
     skipWithout(context, "registry", isOffline ? "no package registry can be reached" : undefined);
     expect(failure).toBe("");
     expect(await npm(root, "run", "starter", "--", app)).toContain("already exists");
-    // This checks the types too.
-    expect(await npm(app, "test")).toBe("");
+    // This checks the types too. `node --test` would also succeed if it found no tests.
+    const { stdout } = await promisify(execFile)("npm", ["test"], { cwd: app });
+    expect(stripVTControlCharacters(stdout)).toMatch(/ pass 7\n.* fail 0\n/);
 
     const plan = start(app, "plan", 0);
     const change = await plan.seen(/^\{.*"orders".*\}$/gm);
