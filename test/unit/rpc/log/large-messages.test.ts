@@ -18,14 +18,15 @@ const options = { messageBytesMax, recordBytesMax: 10 * mebibyte };
 test("an entry of 9 MiB reaches a follower", async () => {
   const peerOptions = { options: { messageBytesMax, queueBytesMax: 2 * messageBytesMax } };
   const [leader, follower] = [await startNode(peerOptions), await startNode(peerOptions)];
-  onTestFinished(async () => {
-    await Promise.all([leader.stop(), follower.stop()]);
-  });
   const { address } = await startLoopback({
     options,
     addServices: (server) => {
       addRaftService(server, follower.transport);
     },
+  });
+  // This runs before the server closes, which would otherwise wait for the leader's streams.
+  onTestFinished(async () => {
+    await Promise.all([leader.stop(), follower.stop()]);
   });
   leader.transport.setPeers([{ ...follower.member, rpcAddr: address }]);
   follower.transport.setPeers([leader.member]);
