@@ -9,15 +9,21 @@ const folder = join(import.meta.dirname, "..", "test");
 const path = join(folder, "lengthy.txt");
 const heading = "# Written by `npm run test:sort`. Don't edit it by hand.";
 
-/** A file with more processor time than this is lengthy. */
-const quickMsMax = 1000;
-/** `npm test` has these and all of Raft's, whatever they cost. */
+/** What a file of tests costs. Its time on the clock includes its waits. */
+interface Cost {
+  readonly processorMs: number;
+  readonly clockMs: number;
+}
+
+/** A file that costs more than either of these is lengthy. */
+const quickCostMax: Cost = { processorMs: 250, clockMs: 1500 };
+/** `npm test` has these and Raft's, apart from the unfair search, whatever they cost. */
 const alwaysQuick = new Set([
   "formats/open",
   "formats/priorities",
-  "repo/surface/surface",
   "repo/tidy/layers",
-  "simulation/families",
+  "repo/tidy/tidy",
+  "unit/gateway/log",
   "unit/http/append",
   "unit/membership/formation",
   "unit/replica/replica",
@@ -32,13 +38,14 @@ export function lengthyTests(): string[] {
     .filter((line) => line !== "" && !line.startsWith("#"));
 }
 
-/** Sorts the measured files anew. The others stay where they are. */
-export function writeLengthyTests(processorMs: ReadonlyMap<string, number>): void {
+/** Sorts the measured files again. The others stay where they are. */
+export function writeLengthyTests(costs: ReadonlyMap<string, Cost>): void {
   const names = new Set(lengthyTests());
-  for (const [file, ms] of processorMs) {
+  for (const [file, { processorMs, clockMs }] of costs) {
     const name = file.replace(/^test\/(.*)\.test\.ts$/, "$1");
-    const isCore = alwaysQuick.has(name) || name.startsWith("unit/raft/");
-    if (ms > quickMsMax && !isCore) names.add(name);
+    const isCore = alwaysQuick.has(name) || /^unit\/raft\/(?!unfair\/)/.test(name);
+    const isCostly = processorMs > quickCostMax.processorMs || clockMs > quickCostMax.clockMs;
+    if (isCostly && !isCore) names.add(name);
     else names.delete(name);
   }
   const kept = [...names].filter((name) => existsSync(join(folder, `${name}.test.ts`)));

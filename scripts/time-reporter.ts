@@ -15,7 +15,7 @@ import { writeLengthyTests } from "./lengthy-tests.ts";
 const isSorting = process.env["PROGLOG_SORT_TESTS"] !== undefined;
 const slowFileCount = isSorting ? Infinity : 20;
 /** The suites whose files are sorted by their cost. */
-const sortedSuites = new Set(["unit", "simulation", "lengthy"]);
+const sortedSuites = new Set(["unit", "lengthy"]);
 const restHint = "These were the quick tests. `.ci/run --all` runs the rest too.";
 
 interface Moment {
@@ -61,7 +61,12 @@ export default class TimeReporter implements Reporter {
     if (isSorting) {
       const sorted = testModules.filter((file) => sortedSuites.has(file.project.name) && file.ok());
       writeLengthyTests(
-        new Map(sorted.map((file) => [file.relativeModuleId, processorMsOf(file)])),
+        new Map(
+          sorted.map((file) => [
+            file.relativeModuleId,
+            { processorMs: processorMsOf(file), clockMs: file.diagnostic().duration },
+          ]),
+        ),
       );
     }
     if (testModules.length < 2) return;

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { ConfigResourceTypes } from "kafkajs";
+import kafkajs from "kafkajs";
 import { expect, onTestFinished, test } from "vitest";
 
 import { startNode } from "../../src/index.ts";
@@ -45,7 +45,7 @@ test.each(["data", "restored"])("the directory %s has everything", async (name) 
     const [offsets] = await admin.fetchOffsets({ groupId: "my group", topics: [topic] });
     expect(offsets?.partitions.find(({ partition }) => partition === 2)?.offset).toBe("9");
     const wanted = {
-      type: ConfigResourceTypes.TOPIC,
+      type: kafkajs.ConfigResourceTypes.TOPIC,
       name: topic,
       configNames: ["cleanup.policy"],
     };

@@ -1,4 +1,4 @@
-/** The simulator's part of `npm test`: a fixed seed of each family, and how seeds are chosen. */
+/** The simulator's part of `.ci/run`: a fixed seed of each family, and how seeds are chosen. */
 import { expect, test } from "vitest";
 
 import { familyNames, planOf, runOf } from "./families.ts";

@@ -1,4 +1,4 @@
-/** Fixed seeds of each family. They take minutes, so `npm test` runs only families.test.ts. */
+/** Fixed seeds of each family. They take minutes, so plain `.ci/run` runs only families.test.ts. */
 import { expect, test } from "vitest";
 
 import { planOf, runOf } from "./families.ts";

@@ -1,5 +1,5 @@
 /** What Kafka's clients learn about brokers and topics, and how they change topics. */
-import { ConfigResourceTypes } from "kafkajs";
+import kafkajs from "kafkajs";
 import type { Admin } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -41,7 +41,7 @@ async function create(topic: string, numPartitions = 1, config: object = {}): Pr
 }
 
 async function settingsOf(name: string): Promise<Record<string, string>> {
-  const resources = [{ type: ConfigResourceTypes.TOPIC, name }];
+  const resources = [{ type: kafkajs.ConfigResourceTypes.TOPIC, name }];
   const described = await admin.describeConfigs({ resources, includeSynonyms: true });
   const entries = described.resources[0]?.configEntries ?? [];
   const given = entries.filter(({ isDefault }) => !isDefault);
@@ -149,7 +149,7 @@ test("settings come back as they were sent, and set the retention of every parti
   expect(await settingsOf("kept")).toEqual(config);
   expect(await logOf("kept~1")).toMatchObject({ retentionMs: 0, retentionBytes: 5_000_000 });
   const configEntries = [{ name: "retention.ms", value: "60000" }];
-  const resources = [{ type: ConfigResourceTypes.TOPIC, name: "kept", configEntries }];
+  const resources = [{ type: kafkajs.ConfigResourceTypes.TOPIC, name: "kept", configEntries }];
   await admin.alterConfigs({ resources, validateOnly: false });
   expect(await settingsOf("kept")).toEqual({ "retention.ms": "60000" });
   expect(await logOf("kept~1")).toMatchObject({ retentionMs: 60_000, retentionBytes: 0 });
@@ -208,7 +208,9 @@ test("a compacted topic has no retention, until an edit adds the policy delete",
 test("a bad value changes nothing, however it is set", async () => {
   await create("checked", 1, { "max.message.bytes": "1000" });
   const bad = { name: "max.message.bytes", value: "-1" };
-  const resources = [{ type: ConfigResourceTypes.TOPIC, name: "checked", configEntries: [bad] }];
+  const resources = [
+    { type: kafkajs.ConfigResourceTypes.TOPIC, name: "checked", configEntries: [bad] },
+  ];
   await expect(admin.alterConfigs({ resources, validateOnly: false })).rejects.toMatchObject({
     type: "INVALID_CONFIG",
   });

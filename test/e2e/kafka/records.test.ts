@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { credentials } from "@grpc/grpc-js";
-import { CompressionTypes } from "kafkajs";
+import kafkajs from "kafkajs";
 import type { Admin, KafkaMessage } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -82,7 +82,7 @@ test("each client reads what the others wrote with each codec", async (context) 
   const producer = kafkaJs(brokers).producer();
   await producer.connect();
   const messages = linesOf("kafkajs").map((value) => ({ value }));
-  await producer.send({ topic, messages, compression: CompressionTypes.GZIP });
+  await producer.send({ topic, messages, compression: kafkajs.CompressionTypes.GZIP });
   await producer.disconnect();
   const codecs = ["none", "gzip", "snappy", "lz4", "zstd"];
   for (const codec of codecs) {

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "node:tls";
 
-import { ConfigResourceTypes } from "kafkajs";
+import kafkajs from "kafkajs";
 import type { Admin, KafkaConfig } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
@@ -135,7 +135,7 @@ test("a token for some logs sees and changes only their topics", async () => {
   // The answer doesn't show whether the topic exists.
   for (const name of ["orders", "missing"]) {
     await expect(admin.fetchTopicMetadata({ topics: [name] })).rejects.toMatchObject(refused);
-    const resources = [{ type: ConfigResourceTypes.TOPIC, name }];
+    const resources = [{ type: kafkajs.ConfigResourceTypes.TOPIC, name }];
     const described = admin.describeConfigs({ resources, includeSynonyms: false });
     await expect(described).rejects.toMatchObject(refused);
   }

@@ -1,5 +1,5 @@
 /** The settings of a topic hold for its producers. */
-import { ConfigResourceTypes } from "kafkajs";
+import kafkajs from "kafkajs";
 import type { Admin, Producer } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -57,7 +57,9 @@ test("a producer creates no topic if the nodes forbid it", async () => {
 test("each broker's settings have its own address", async () => {
   const configNames = ["advertised.listeners"];
   for (const { nodeId, host, port } of (await admin.describeCluster()).brokers) {
-    const resources = [{ type: ConfigResourceTypes.BROKER, name: String(nodeId), configNames }];
+    const resources = [
+      { type: kafkajs.ConfigResourceTypes.BROKER, name: String(nodeId), configNames },
+    ];
     expect(await admin.describeConfigs({ resources, includeSynonyms: false })).toMatchObject({
       resources: [{ configEntries: [{ configValue: `PLAINTEXT://${host}:${port}` }] }],
     });

@@ -36,7 +36,7 @@ test("a dead job has the message, and apart from it the causes and the stack", a
     "TypeError",
     "caused by AggregateError",
     "caused by Error [ECONNREFUSED]: connect to a",
-    expect.stringMatching(/^at callPartner .*failure\.test\.ts:\d+/),
+    expect.stringMatching(/^at callPartner .*failure\.test\.ts(\?vitest=\d+)?:\d+/),
   ]);
 
   const run = async (flags: string): Promise<string> => {

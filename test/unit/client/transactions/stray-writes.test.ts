@@ -1,5 +1,6 @@
 /** A client warns once if a transaction's function writes without `tx`, and never otherwise. */
 import { AsyncLocalStorage } from "node:async_hooks";
+import { registerHooks } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -153,14 +154,29 @@ test("async context is read only while a function runs, even one that hangs", as
   expect(getStore).not.toHaveBeenCalled();
 });
 
+/** Loads another copy of the client's modules, which hasn't looked for AsyncLocalStorage yet. */
+async function freshHttpClient(): Promise<typeof HttpClient> {
+  const query = `?copy=${(count += 1)}`;
+  const hooks = registerHooks({
+    resolve(specifier, context, next) {
+      const found = next(specifier, context);
+      return found.url.includes("/src/client/") ? { ...found, url: found.url + query } : found;
+    },
+  });
+  try {
+    return (await import("../../../../src/client/http.ts")).HttpClient;
+  } finally {
+    hooks.deregister();
+  }
+}
+
 test.each([
   ["is missing", () => undefined],
   ["throws", () => expect.unreachable()],
 ])("if the module of AsyncLocalStorage %s, transactions run unwatched", async (_, load) => {
-  vi.resetModules();
-  const fresh = await import("../../../../src/client/http.ts");
-  const { client, log, warnings } = (await start("HttpClient", fresh.HttpClient))();
-  vi.spyOn(process, "getBuiltinModule").mockImplementation(load);
+  const { client, log, warnings } = (await start("HttpClient", await freshHttpClient()))();
+  const loading = vi.spyOn(process, "getBuiltinModule").mockImplementation(load);
   await client.transaction(async (tx) => log.produce("1").then(() => tx.produce(log, "2")));
   expect([await textsOf(log), warnings]).toEqual([["1", "2"], []]);
+  expect(loading).toHaveBeenCalledWith("node:async_hooks");
 });
