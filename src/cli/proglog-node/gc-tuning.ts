@@ -3,9 +3,9 @@
  *
  * V8 starts a full collection when the buffers have grown by about the size of the heap. The heap
  * of a node is small (16 MB), and tens of megabytes of records pass through its buffers every
- * second. With V8's defaults, a node would run nine full collections a second, which takes a third
- * of its time (docs/internals/performance.md). With this setting, the heap can grow fourfold
- * between two collections, which costs about 50 MB of memory. The setting affects the whole
+ * second. With V8's defaults, a busy node would run about three times as many full collections, and
+ * need a tenth to a quarter more processor time. With this setting, the heap can grow fourfold
+ * between two collections, which costs up to 50 MB of memory. The setting affects the whole
  * process, so an embedded node doesn't use it.
  */
 import { executionAsyncResource } from "node:async_hooks";
