@@ -1,4 +1,8 @@
-/** Tells what Node's permission model forbids, so that nothing else is blamed for it. */
+/**
+ * Tells what Node's permission model forbids, so that nothing else is blamed for it.
+ *
+ * Without that model, and on Bun and Deno, nothing here refuses or advises anything.
+ */
 
 /** Undefined unless the process runs with `--permission` or `--permission-audit`. */
 const model = process.permission as typeof process.permission | undefined;

@@ -14,10 +14,10 @@ test.each([
   expect(checksum(Buffer.from("456789"), checksum(Buffer.from("123")))).toBe(0xe3069283);
 });
 
-test("Node.js doesn't use the table, and agrees with it on any bytes", () => {
+test("Node.js doesn't use the table, and agrees with it on any bytes", async () => {
   expect(crc32c).not.toBe(crc32cByTable);
   const inputs = [fc.uint8Array({ maxLength: 9000, size: "max" }), fc.nat(2 ** 32 - 1)] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(...inputs, (bytes, before) => {
       expect(crc32c(bytes, before)).toBe(crc32cByTable(bytes, before));
     }),
