@@ -22,10 +22,7 @@ interface Started {
 }
 
 /** Checks the options, and starts the node. @throws UsageError, StartError */
-export async function startEmbedded(
-  given: Partial<GivenOptions>,
-  logger = silentLogger,
-): Promise<Started> {
+export async function startEmbedded(given: GivenOptions, logger = silentLogger): Promise<Started> {
   const { memoryBytes = containerMemoryBytes() } = given;
   const options = nodeOptions({ ...given, memoryBytes }, hostname());
   refuseExposure(options, nodeListeners, (key) => key);

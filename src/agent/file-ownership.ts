@@ -17,6 +17,7 @@ import type { Stats } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 
 import { ownerAdvice } from "../common/denied-file.ts";
+import { isError } from "../common/realms.ts";
 
 type Owner = Pick<Stats, "uid" | "gid">;
 
@@ -103,7 +104,7 @@ export function explainDeniedFile(directory: string, error: unknown): string | u
 
 /** LevelDB's errors have no code for this. */
 function isDenial(error: unknown): boolean {
-  if (!(error instanceof Error) || error.message.startsWith("listen ")) return false;
+  if (!isError(error) || error.message.startsWith("listen ")) return false;
   return /permission denied/i.test(error.message) || isDenial(error.cause);
 }
 

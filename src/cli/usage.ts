@@ -2,6 +2,7 @@
  * Error messages that `proglog-node` and `proglog` share: for wrong usage, and for anything that
  * was thrown.
  */
+import { errorText } from "../common/realms.ts";
 import { UsageError } from "../common/usage-error.ts";
 import { mayHoldSecret } from "../common/text/secret-text.ts";
 
@@ -74,5 +75,5 @@ export function unmark(split: Record<string, unknown>): void {
 
 /** The message of an error in one line. */
 export function messageOf(error: unknown): string {
-  return (error instanceof Error ? error.message : String(error)).replace(/\s*\n\s*/g, " ");
+  return errorText(error).replace(/\s*\n\s*/g, " ");
 }

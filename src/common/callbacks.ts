@@ -123,3 +123,12 @@ export function printWarning(message: string): void {
   // eslint-disable-next-line no-console -- nothing else would show the warning
   console.warn(`proglog: ${message}`);
 }
+
+/** Returns undefined if the step throws. Its caller says why that error doesn't matter. */
+export function unlessThrown<T>(step: () => T): T | undefined {
+  try {
+    return step();
+  } catch {
+    return undefined;
+  }
+}

@@ -17,3 +17,8 @@ export function isError(value: unknown): value is Error {
   // eslint-disable-next-line no-restricted-syntax -- The first test covers other realms.
   return Error.isError(value) || value instanceof Error;
 }
+
+/** The message of an error, or the text of anything else that was thrown. */
+export function errorText(thrown: unknown): string {
+  return isError(thrown) ? thrown.message : String(thrown);
+}

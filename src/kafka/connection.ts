@@ -11,6 +11,7 @@ import type { Duplex } from "node:stream";
 
 import type { Clock } from "../common/clock.ts";
 import { ProglogError } from "../common/errors.ts";
+import { isError } from "../common/realms.ts";
 import { callWork } from "../common/work-budget.ts";
 import type { Lane } from "../common/work-budget.ts";
 import type { Api, KafkaCall } from "./api.ts";
@@ -197,7 +198,7 @@ export class Connection {
   #failWith(error: unknown): void {
     if (error instanceof MalformedError) this.fail("malformed", error.message);
     else if (error === this.#ending.signal.reason) this.destroy();
-    else this.fail("failed", error instanceof Error ? (error.stack ?? "") : String(error));
+    else this.fail("failed", isError(error) ? (error.stack ?? "") : String(error));
   }
 
   async #serve(): Promise<void> {

@@ -10,6 +10,7 @@ import { pino } from "pino";
 import type { DestinationStream, Logger as PinoLogger } from "pino";
 
 import type { Clock } from "../common/clock.ts";
+import { isError } from "../common/realms.ts";
 import type { LogLevel, ProcessLogger } from "./logger.ts";
 
 /** Rewrites a line of JSON. */
@@ -95,7 +96,7 @@ function withoutBytes(fields: object): Record<string, unknown> {
 
 /** The fields of an error: what a person needs to find its cause. */
 function describeError(error: unknown): unknown {
-  if (!(error instanceof Error)) return error;
+  if (!isError(error)) return error;
   const code = "code" in error ? { code: error.code } : {};
   const cause = error.cause === undefined ? {} : { cause: describeError(error.cause) };
   return { type: error.name, message: error.message, ...code, stack: error.stack, ...cause };

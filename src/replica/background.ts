@@ -11,6 +11,7 @@
 import { InvariantError } from "../common/assert.ts";
 import { setRoutineTimer, sleep } from "../common/clock.ts";
 import type { Clock } from "../common/clock.ts";
+import { isError } from "../common/realms.ts";
 import type { Logger } from "../observability/logger.ts";
 import { MissingLog } from "../storage/commit-log/missing-log.ts";
 
@@ -139,7 +140,7 @@ export class Task {
     if (this.isStopped) return;
     const { clock, logger } = this.#parts;
     const { name: task, onFailure } = this.#options;
-    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    const error = isError(thrown) ? thrown : new Error(String(thrown));
     const lastMs = clock.now();
     const { error: before, count = 0, firstMs = lastMs } = this.#failures.get(part) ?? {};
     this.#failures.set(part, { error, count: count + 1, firstMs, lastMs });

@@ -3,6 +3,7 @@
  * may stop every node at every start (ADR-0059).
  */
 import { InvariantError } from "../common/assert.ts";
+import { errorText, isError } from "../common/realms.ts";
 import { frameKinds, readHeader } from "./frame.ts";
 
 /** The page that says what to do. */
@@ -22,11 +23,11 @@ export class EntryError extends InvariantError {
   readonly entry: BadEntry;
 
   constructor(index: number, kind: string, cause: unknown) {
-    const entry = { index, kind, what: cause instanceof Error ? cause.message : String(cause) };
+    const entry = { index, kind, what: errorText(cause) };
     super(`${badEntryText(entry)} See ${badEntryPage}`, { cause });
     this.entry = entry;
     // A report of the bug needs the place where it happened.
-    if (cause instanceof Error) this.stack = `${this.message}\n${cause.stack ?? ""}`;
+    if (isError(cause)) this.stack = `${this.message}\n${cause.stack ?? ""}`;
   }
 }
 

@@ -23,7 +23,7 @@ export type NodeOptions = Omit<OptionValues, (typeof commandKeys)[number]>;
 
 /** The options as a program passes them. A length of time may be a `Temporal.Duration`. */
 export type GivenOptions = {
-  readonly [Key in keyof NodeOptions]: (typeof optionTable)[Key]["kind"] extends "duration"
+  readonly [Key in keyof NodeOptions]?: (typeof optionTable)[Key]["kind"] extends "duration"
     ? NodeOptions[Key] | Milliseconds
     : NodeOptions[Key];
 };
@@ -87,7 +87,7 @@ export function completeOptions(given: Partial<OptionValues>, hostname: string):
  *
  * @throws UsageError that names the option and says what is allowed.
  */
-export function nodeOptions(given: Partial<GivenOptions>, hostname: string): NodeOptions {
+export function nodeOptions(given: GivenOptions, hostname: string): NodeOptions {
   const checked: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(given)) {
     const isKnown = isOptionKey(key) && commandKeys.every((one) => one !== key);

@@ -16,6 +16,7 @@ import { textOfThrown } from "../../common/callbacks.ts";
 import { sleep } from "../../common/clock.ts";
 import type { Clock } from "../../common/clock.ts";
 import { ProglogError } from "../../common/errors.ts";
+import { isError } from "../../common/realms.ts";
 import type { Logger } from "../../observability/logger.ts";
 import type { Explanation, Finding } from "../../service/explain/types.ts";
 import type { RunningNode } from "../running-node.ts";
@@ -320,7 +321,7 @@ function mayHaveCluster(slot: Slot): boolean {
 /** True if the cluster has refused the node as a former member, while it ran or at its start. */
 function isRemoval(error: unknown): boolean {
   if (error instanceof ProglogError) return error.code === "member-removed";
-  return error instanceof Error && isRemoval(error.cause);
+  return isError(error) && isRemoval(error.cause);
 }
 
 async function aborted(signal: AbortSignal): Promise<undefined> {

@@ -7,9 +7,7 @@ import { ProglogError } from "../../common/errors.ts";
 import type { ErrorCode, Outcome } from "../../common/errors.ts";
 import { withoutUrlSecrets } from "../../common/text/secret-text.ts";
 
-export function invalid(detail: string, cause?: unknown): ProglogError {
-  return new ProglogError("invalid-request", detail, { cause });
-}
+export { invalid } from "../../common/errors.ts";
 
 /** The error for a server that didn't answer in time. */
 export function silent(server: string): ProglogError {

@@ -36,7 +36,7 @@ export const webRandom: Random = {
   uuid() {
     // `crypto.randomUUID` doesn't exist on pages without HTTPS.
     const bytes = crypto.getRandomValues(new Uint8Array(16));
-    const hex = [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+    const hex = bytes.toHex();
     const variant = ((bytes[8] ?? 0) & 0x3f) | 0x80;
     const [first, second, third] = [hex.slice(0, 8), hex.slice(8, 12), hex.slice(13, 16)];
     const fourth = variant.toString(16) + hex.slice(18, 20);

@@ -2,6 +2,7 @@
  * Connects one log of an HTTP client to its requests. core/log.ts has the methods that programs
  * call.
  */
+import { unlessThrown } from "../../common/callbacks.ts";
 import type { Workload } from "../core/appends/workload.ts";
 import { RangeReader } from "../core/consumers/range-reader.ts";
 import type { CursorLoop } from "../core/cursors/cursor-loop.ts";
@@ -109,21 +110,12 @@ interface Platform {
   };
 }
 
-/** The name only helps people, so a platform that tells nothing must not make the client fail. */
+/** Only for people. Edge runtimes have stubs that throw, and Deno may lack permission. */
 function readerName(): string {
   const platform = globalThis as unknown as Platform;
   const host =
-    tried(() => platform.process?.getBuiltinModule?.("os")?.hostname().slice(0, 150)) ??
-    tried(() => platform.location?.hostname?.slice(0, 150));
-  const pid = tried(() => platform.process?.pid?.toFixed(0));
+    unlessThrown(() => platform.process?.getBuiltinModule?.("os")?.hostname().slice(0, 150)) ??
+    unlessThrown(() => platform.location?.hostname?.slice(0, 150));
+  const pid = unlessThrown(() => platform.process?.pid?.toFixed(0));
   return ["http", host, pid].filter((part) => part !== undefined).join("-");
-}
-
-function tried(ask: () => string | undefined): string | undefined {
-  try {
-    return ask();
-  } catch {
-    // Edge runtimes have stand-ins that throw, and Deno may lack the permission.
-    return undefined;
-  }
 }

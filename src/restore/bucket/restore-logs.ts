@@ -5,6 +5,7 @@
  */
 import { present } from "../../common/assert.ts";
 import type { Clock } from "../../common/clock.ts";
+import { isError } from "../../common/realms.ts";
 import { withoutBucket } from "../../storage/bucket/bucket-state.ts";
 import { allSegments, isLocal } from "../../storage/checkpoint/checkpoint.ts";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.ts";
@@ -97,7 +98,7 @@ async function tryOlderBases(
       error instanceof UnreachableTime ? error : asDamage(error),
     );
     isOnDisk = false;
-    if (other instanceof Error) continue;
+    if (isError(other)) continue;
     if (other.index >= best.index && lossOf(other) < lossOf(best)) [best, isOnDisk] = [other, true];
     else {
       for (const ref of rebuiltBy(source, other, lost)) {

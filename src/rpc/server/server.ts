@@ -13,6 +13,7 @@ import type { Call } from "../../common/api/operations.ts";
 import { BusySignal } from "../../common/busy-signal.ts";
 import type { Clock } from "../../common/clock.ts";
 import { ProglogError } from "../../common/errors.ts";
+import { errorText } from "../../common/realms.ts";
 import type { WorkBudget } from "../../common/work-budget.ts";
 import type { Logger } from "../../observability/logger.ts";
 import type { Tracer } from "../../observability/tracing.ts";
@@ -136,7 +137,7 @@ export class RpcServer {
   async listen(host: string, port: number): Promise<Address> {
     const address = formatAddress({ host, port });
     const bound = await this.#bind({ host, port }).catch((error: unknown) => {
-      const message = error instanceof Error ? error.message : String(error);
+      const message = errorText(error);
       throw new ProglogError("unavailable", bindFailure(message, address), { cause: error });
     });
     enlargeServerWindow(this.#server, this.#clock, (reason) =>

@@ -8,7 +8,7 @@ import { durationMsOf, msOf, timeMsOf, withNumbers } from "../../../src/common/t
 
 const zones = ["UTC", "Asia/Tokyo", "America/St_Johns", "Europe/Berlin", "-03:30"];
 
-test("every form of a time gives the same milliseconds", () => {
+test("every form of a time gives the same milliseconds", async () => {
   const times = fc.integer({ min: Date.UTC(1980, 0), max: Date.UTC(2200, 0) });
   const property = fc.property(times, fc.constantFrom(...zones), (timeMs, zone) => {
     const instant = Temporal.Instant.fromEpochMilliseconds(timeMs).add({ nanoseconds: 999_999 });
@@ -22,7 +22,7 @@ test("every form of a time gives the same milliseconds", () => {
       expect(timeMsOf(time)).toBe(timeMs);
     expect(timeMsOf(zoned.toString({ smallestUnit: "minute" }))).toBe(timeMs - (timeMs % 60_000));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
   expect(timeMsOf(runInNewContext("new Date(7)"))).toBe(7);
 });
 
@@ -34,7 +34,7 @@ test("a value without a zone isn't a time", () => {
     expect(timeMsOf(value)).toBeUndefined();
 });
 
-test("a duration has its total, with days of 24 hours, rounded away from zero", () => {
+test("a duration has its total, with days of 24 hours, rounded away from zero", async () => {
   const units = "weeks days hours minutes seconds milliseconds microseconds nanoseconds".split(" ");
   const fields = fc.record(Object.fromEntries(units.map((unit) => [unit, fc.nat(3000)])));
   const relativeTo = Temporal.PlainDate.from("2030-01-01");
@@ -45,7 +45,7 @@ test("a duration has its total, with days of 24 hours, rounded away from zero", 
     const { milliseconds } = duration.round({ ...rounding, largestUnit: "millisecond" });
     expect(durationMsOf(duration)).toBe(milliseconds);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
   expect(durationMsOf(Temporal.Duration.from({ nanoseconds: 1 }))).toBe(1);
 });
 

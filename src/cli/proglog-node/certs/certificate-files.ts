@@ -23,6 +23,7 @@ import { join, resolve } from "node:path";
 
 import { intendedOwnerOf, missingPaths, transferOwnership } from "../../../agent/file-ownership.ts";
 import type { Random } from "../../../common/random.ts";
+import { errorText, isError } from "../../../common/realms.ts";
 import type { TlsSources } from "../../../wire/tls/tls-files.ts";
 import { shortHost } from "./certificate-names.ts";
 import type { CertificateRequest } from "./certificate-names.ts";
@@ -258,12 +259,12 @@ function replaceCertificate(
 }
 
 function isFault(error: unknown, code: string): boolean {
-  return error instanceof Error && "code" in error && error.code === code;
+  return isError(error) && "code" in error && error.code === code;
 }
 
 /** Says why a file can't be used. */
 function unusable(verb: "read" | "write" | "make", path: string, error: unknown): Error {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorText(error);
   // This is Node's permission model, whose message names the cause.
   if (isFault(error, "ERR_ACCESS_DENIED")) return new Error(`Can't ${verb} ${path}: ${message}`);
   // Node.js writes "EACCES: permission denied, open '…'".

@@ -19,7 +19,7 @@ export function arrayOf<Item>(
   subject: string,
   countMax = itemsMax,
 ): readonly Item[] {
-  if (typeof given !== "object" || !(Symbol.iterator in Object(given)))
+  if (typeof given !== "object" || !(Symbol.iterator in (Object(given) as object)))
     throw invalid(`${subject} must be an array, a set or another iterable that isn't async.`);
   const items = Array.isArray(given)
     ? (given as Item[])

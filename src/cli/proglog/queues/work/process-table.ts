@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
-import { nextTurn } from "../../../../common/callbacks.ts";
+import { nextTurn, unlessThrown } from "../../../../common/callbacks.ts";
 import type { Clock } from "../../../../common/clock.ts";
 
 export type ProcessTable = readonly Readonly<
@@ -16,10 +16,11 @@ let nextTable: Promise<ProcessTable> | undefined;
 /** All processes; none on other systems. */
 export function processTable(): ProcessTable {
   // The /proc of another namespace has ids that mean other processes here.
-  if (unlessMissing(() => readlinkSync("/proc/self")) !== `${process.pid}`) return [];
-  const ids = (unlessMissing(() => readdirSync("/proc")) ?? []).map(Number).filter((id) => id > 1);
+  if (unlessThrown(() => readlinkSync("/proc/self")) !== `${process.pid}`) return [];
+  const ids = (unlessThrown(() => readdirSync("/proc")) ?? []).map(Number).filter((id) => id > 1);
   return ids.flatMap((id) => {
-    const stat = unlessMissing(() => readFileSync(`/proc/${id}/stat`, "utf8")) ?? "";
+    // The process may have just ended.
+    const stat = unlessThrown(() => readFileSync(`/proc/${id}/stat`, "utf8")) ?? "";
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ", 4);
     const [, parent = 0, group = 0, session = 0] = fields.map(Number);
     return group > 1 && session > 1 ? [{ id, parent, group, session }] : [];
@@ -45,13 +46,4 @@ export function groupsIn(table: ProcessTable, sessions: Set<number>): number[] {
     for (const one of table) if (ids.has(one.parent)) sessions.add(one.session);
   }
   return [...groups];
-}
-
-function unlessMissing<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    // The process has just ended, or the system has no /proc.
-    return undefined;
-  }
 }

@@ -7,6 +7,7 @@ import { onAbort } from "../../../../common/abort.ts";
 import { queueRanges } from "../../../../common/api/queues/queues.ts";
 import { sleep } from "../../../../common/clock.ts";
 import { ProglogError } from "../../../../common/errors.ts";
+import { isError } from "../../../../common/realms.ts";
 import { UsageError } from "../../../../common/usage-error.ts";
 import type { SplitArguments } from "../../../proglog-node/node-flags.ts";
 import type { RunCommand, Session } from "../../command.ts";
@@ -82,7 +83,7 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
         if (job === undefined) reported = error;
         // The further lines repeat the program's standard error.
         const shown =
-          error instanceof Error && error.stack === "" ? error.message.split("\n", 1)[0] : error;
+          isError(error) && error.stack === "" ? error.message.split("\n", 1)[0] : error;
         warn(start + errorLineOf(shown).replace("(timeoutMs)", "(--job-timeout)"));
       },
     });
