@@ -1,6 +1,9 @@
 /** What Node's permission model denies is blamed on that model, not on the disk or the cluster. */
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdtempDisposableSync } from "node:fs";
+import { createServer } from "node:net";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -80,4 +83,16 @@ test("a command without the network names the flag that allows it", () => {
   expect(complaintOf([proglog, "status", ...server, "--timeout", "200ms"], "net")).toContain(
     "Run Node.js with --allow-net.",
   );
+});
+
+test("a server that doesn't answer isn't blamed on a model that allows the network", async () => {
+  await using silent = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+  await once(silent, "listening");
+  const address = `127.0.0.1:${(silent.address() as AddressInfo).port}`;
+  const allowed = permissions.map((name) => `--allow-${name}`);
+  const words = [proglog, "status", "--server", address, "--timeout", "200ms"];
+  const { status, stderr } = run(["--permission", ...allowed, ...words]);
+  expect(status).toBeGreaterThan(0);
+  expect(stderr).toContain(address);
+  expect(stderr).not.toMatch(/permission model/i);
 });

@@ -34,6 +34,11 @@ test("a value without a zone isn't a time", () => {
     expect(timeMsOf(value)).toBeUndefined();
 });
 
+test("a text with more than a time isn't one", () => {
+  for (const rest of ["/P1D", " tomorrow", ":30", "[Asia/Tokyo", "[Asia/Tokyo]x"])
+    expect(timeMsOf(`2030-01-31T12:00:00+09:00${rest}`)).toBeUndefined();
+});
+
 test("a duration has its total, with days of 24 hours, rounded away from zero", async () => {
   const units = "weeks days hours minutes seconds milliseconds microseconds nanoseconds".split(" ");
   const fields = fc.record(Object.fromEntries(units.map((unit) => [unit, fc.nat(3000)])));

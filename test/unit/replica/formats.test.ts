@@ -1,6 +1,7 @@
 /** A leader raises an old disk format first, and a newer one only if all members know it. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 
+import { formatVersionMin } from "../../../src/common/formats.ts";
 import { encodeRecords } from "../../../src/common/record.ts";
 import type { Message } from "../../../src/raft/index.ts";
 import type { Replica } from "../../../src/replica/replica.ts";
@@ -58,6 +59,14 @@ describe("the leader of a cluster with an old format", () => {
     const members = [net.replica("n1"), net.replica("n2"), await net.start("n3")];
     await until(() => members.every(({ state }) => state.format === 12) || undefined);
     expect(members.map(({ logs }) => logs.default.endOffset)).toEqual([1, 1, 1]);
+  });
+
+  test("raises the format of 0.12.0 too", async () => {
+    await append(await startWith(11));
+    for (const { id } of net.members) await net.stop(id);
+    net.format = formatVersionMin;
+    await Promise.all(["n1", "n2"].map(async (id) => net.start(id)));
+    expect(await append(await net.leader())).toBe(12);
   });
 
   test("proposes nothing else, and starts no task, until it's raised", async () => {

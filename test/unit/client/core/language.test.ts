@@ -1,11 +1,13 @@
 /** The clients fit today's JavaScript: `await using`, iterables, streams and other realms. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Readable } from "node:stream";
+import { setImmediate } from "node:timers/promises";
 import { runInNewContext } from "node:vm";
 
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
 
+import { cancellableLoop } from "../../../../src/client/core/consumers/cancellable-loop.ts";
 import { GiveUp, json, RetryAfter } from "../../../../src/index.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";
 import { refusedWith } from "../../../support/refused.ts";
@@ -72,6 +74,7 @@ describe.each([
       for (;;) yield 0;
     }
     await expect(queue.cancel({ offsets: endless() })).rejects.toThrow("at most 1000");
+    expect(await queue.cancel({ offsets: endless().take(1000) })).toBe(0);
     const broken = ["a", "b"].values().map((text) => (text === "b" ? fail("no more") : text));
     await expect(log.produceBatch(broken)).rejects.toThrow("no more");
     expect(await log.endOffset()).toBe(0);
@@ -168,4 +171,37 @@ test("an error of another realm is a cause, and gets the report of a test", asyn
   expect(new RetryAfter(0, error).cause).toBe(error);
   const run = TestCluster.run({ nodes: 1, seed: 5 }, async () => Promise.reject(error));
   await expect(run).rejects.toThrow("seed 5");
+});
+
+test("an error that only inherits from Error.prototype is a cause", () => {
+  const error = Object.assign(Object.create(Error.prototype) as Error, { message: "HTTP 400" });
+  expect(new GiveUp(error as never).cause).toBe(error);
+  expect(new RetryAfter(0, error).cause).toBe(error);
+});
+
+test("a backoff that rejects is reported, and the rejection is handled", async () => {
+  const { queue, until } = await start({ create: true, attempts: 2, backoffMs: 1 });
+  await queue.add("a");
+  const errors: string[] = [];
+  queue.work(() => fail("no"), {
+    backoff: (async () => fail("no delay")) as never,
+    onError: (error) => void errors.push(String(error)),
+  });
+  await until("dead", 1);
+  expect(errors).toContainEqual(expect.stringContaining("Option backoff must return"));
+});
+
+test("throw() settles only when the loop has cleaned up", async () => {
+  let isClean = false;
+  const loop = cancellableLoop(async function* () {
+    try {
+      yield 1;
+    } finally {
+      await setImmediate();
+      isClean = true;
+    }
+  });
+  await loop.next();
+  await expect(loop.throw(new Error("the socket broke"))).rejects.toThrow("the socket broke");
+  expect(isClean).toBe(true);
 });

@@ -6,6 +6,7 @@ import { getCACertificates, setDefaultCACertificates } from "node:tls";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
+import { overHttp1 } from "../../../../src/client/fetch/http1.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { until } from "../../../support/cluster/poll.ts";
 import { TestAuthority } from "../../../support/security/certificates.ts";
@@ -58,4 +59,15 @@ test("requests still pass through the program's global dispatcher", async () => 
   client.read(0).catch(String);
   await until("a request", async () => requests[0]);
   expect(dispatch.mock.calls[0]?.[0]).toMatchObject({ origin: url });
+});
+
+test("the fetch of an older undici gets the global dispatcher of its own version", () => {
+  new Headers();
+  const older = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.1"));
+  const dispatch = vi.spyOn(older, "dispatch").mockReturnValue(true);
+  onTestFinished(() => dispatch.mockRestore());
+  const handler = { onConnect() {}, onHeaders() {}, onData() {}, onComplete() {}, onError() {} };
+  const init: object = overHttp1("https://127.0.0.1", {});
+  Reflect.get(init, "dispatcher").dispatch({ path: "/" }, handler);
+  expect(dispatch).toHaveBeenCalledExactlyOnceWith({ path: "/", allowH2: false }, handler);
 });

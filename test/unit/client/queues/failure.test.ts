@@ -118,3 +118,10 @@ test("a timeout is kept without the legacy number of its DOMException", () => {
   expect(error).toContain("TimeoutError");
   expect(error).not.toContain("[23]");
 });
+
+test("a SuppressedError among the causes shows both of its errors", () => {
+  const cause = new SuppressedError(new Error("no rollback"), new TypeError("deadlock"));
+  expect(kept(new Error("not saved", { cause })).errorDetails).toContain(
+    "caused by TypeError: deadlock\ncaused by Error: no rollback",
+  );
+});
