@@ -10,7 +10,7 @@ export interface Storage<Value> {
 }
 
 /** Calls a function in an async context that was saved earlier. */
-export type InContext = <T>(work: () => T) => T;
+type InContext = <T>(work: () => T) => T;
 
 interface StorageClass {
   new <Value>(): Storage<Value>;

@@ -92,7 +92,7 @@ export class Log<K extends Kinds> extends LogBase<
    * ```
    */
   produceBatch(
-    records: Iterable<RecordInput | RecordValue>,
+    records: Iterable<RecordInput | RecordValue> & object,
     options: K["batchOptions"] = noOptions,
   ): Promise<K["batchReceipt"]> {
     return this.#with(this.#poolFor(options), (producer) =>

@@ -10,12 +10,11 @@ import { formatValue } from "../../../common/format-value.ts";
 import { SmallSet } from "../../../common/small-map.ts";
 import { msOf } from "../../../common/time-values.ts";
 import { newStorage } from "../async-storage.ts";
-import type { InContext } from "../async-storage.ts";
 import { errorIn, messageIn } from "../error-context.ts";
 import { hasCode, invalid } from "../errors.ts";
-import { failureOf } from "./failure.ts";
+import { errorsIn, failureOf } from "./failure.ts";
 import type { AnyJob, HeldJob } from "./job.ts";
-import { GiveUp } from "./job.ts";
+import { GiveUp, RetryAfter } from "./job.ts";
 import type { Leases } from "./leases.ts";
 import type { Prefetch } from "./prefetch.ts";
 
@@ -31,8 +30,6 @@ export interface AttemptsParts<Job extends AnyJob> {
   /** As in `JobRecords`. */
   readonly addData: ((item: never) => unknown) | undefined;
   readonly timeoutMs: number | undefined;
-  /** The async context in which `work()` was called. A handler could change that of the loop. */
-  readonly inContext: InContext;
   readonly backoff: ((job: Job, error: unknown) => unknown) | undefined;
   /** Called for each failed attempt. */
   readonly onError: (error: unknown, job: Job) => void;
@@ -76,7 +73,7 @@ export class Attempts<Job extends AnyJob> {
 
   /** Calls the handler at once. Never rejects. */
   async run(held: HeldJob<Job>, startMs: number): Promise<void> {
-    const { clock, prefetch, handler, store, mayFreeUrgent, timeoutMs, inContext } = this.#parts;
+    const { clock, prefetch, handler, store, mayFreeUrgent, timeoutMs } = this.#parts;
     let value: unknown;
     let thrown: Thrown | undefined;
     this.#running.add(held);
@@ -88,9 +85,7 @@ export class Attempts<Job extends AnyJob> {
     }
     try {
       this.#addData(held.job);
-      value = await inContext(() =>
-        this.#caller ? this.#caller.run(held, handler, held.job) : handler(held.job),
-      );
+      value = await (this.#caller ? this.#caller.run(held, handler, held.job) : handler(held.job));
     } catch (error) {
       thrown = { error };
     }
@@ -197,6 +192,6 @@ export class Attempts<Job extends AnyJob> {
     leases.settle(held, backoffMs === undefined ? failure : { backoffMs, ...failure });
     // An append can be refused before the worker has heard that its job was cancelled.
     if (hasCode(error, "job-finished") && leases.all.has(held)) held.refusal = error;
-    else if (failure.retryMs === undefined) onError(error, held.job);
+    else if (!errorsIn(error).every((one) => one instanceof RetryAfter)) onError(error, held.job);
   }
 }

@@ -165,6 +165,23 @@ test("a SuppressedError counts as both of its errors", async () => {
   expect(await queue.job(3)).toMatchObject({ state: "delayed", attempt: 0 });
 });
 
+test("onError gets the context that the handler has set, and an error beside a RetryAfter", async () => {
+  const { cluster, queue } = await start({ create: true, attempts: 1 });
+  const customer = new AsyncLocalStorage<string>();
+  const reported: unknown[] = [];
+  await queue.addBatch([{ data: "later" }, { data: "acme" }]);
+  queue.work(
+    (job) => {
+      const retry = new RetryAfter(60_000);
+      customer.enterWith(job.text());
+      throw job.offset === 0 ? retry : new SuppressedError(new Error("the rollback failed"), retry);
+    },
+    { onError: () => void reported.push(customer.getStore()) },
+  );
+  await cluster.until(async () => (await queue.status()).delayed === 2);
+  expect(reported).toEqual(["acme"]);
+});
+
 test("an error of another realm is a cause, and gets the report of a test", async () => {
   const error: Error = foreign("new Error('no such file')");
   expect(new GiveUp(error as never).cause).toBe(error);

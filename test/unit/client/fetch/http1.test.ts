@@ -71,3 +71,18 @@ test("the fetch of an older undici gets the global dispatcher of its own version
   Reflect.get(init, "dispatcher").dispatch({ path: "/" }, handler);
   expect(dispatch).toHaveBeenCalledExactlyOnceWith({ path: "/", allowH2: false }, handler);
 });
+
+test("a mock as the global dispatcher gets the body of an append as it is", async () => {
+  const { url } = await silentProxy();
+  new Headers();
+  const dispatcher = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.2"));
+  const dispatch = vi.spyOn(dispatcher, "dispatch");
+  dispatcher.isMockActive = true;
+  onTestFinished(() => {
+    dispatch.mockRestore();
+    delete dispatcher.isMockActive;
+  });
+  const options = { method: "POST", body: "hello", signal: AbortSignal.timeout(500) };
+  await fetch(url, overHttp1(url, options)).catch(String);
+  expect(dispatch.mock.calls[0]?.[0]).toMatchObject({ body: "hello", allowH2: false });
+});
