@@ -193,8 +193,7 @@ class Sections {
   #sectionOf(symbol: ts.Symbol, title: string): Section {
     const subject = subjectOf(title, symbol.declarations?.[0]?.getSourceFile().fileName ?? "");
     const section = this.#sections.get(title) ?? { subject, symbol, sources: [] };
-    // The node's own `NodeOptions` has the same fields as the exported type.
-    if (section.symbol !== symbol && title !== "NodeOptions") {
+    if (section.symbol !== symbol) {
       throw new Error(`The API has two types with the name ${title}. Rename one of them.`);
     }
     this.#sections.set(title, section);

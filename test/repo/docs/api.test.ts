@@ -25,7 +25,7 @@ test.for(subjects)("$file opens with its main names", ({ file, main }) => {
 test("NodeOptions has each option of a node, with its type and its default", () => {
   const ofCommand: readonly string[] = commandKeys;
   expect(membersIn("NodeOptions")).toEqual(optionKeys.filter((key) => !ofCommand.includes(key)));
-  expect(all).toMatch(/^- `dataDir: string`<br>\n.+ Default: `.\/proglog-data`/m);
+  expect(all).toMatch(/^- `dataDir\?: string`<br>\n.+ Default: `.\/proglog-data`/m);
 });
 
 test("a type's name links to the only section with that name", () => {
