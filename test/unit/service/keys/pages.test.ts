@@ -5,7 +5,7 @@ import type { RecordPage } from "../../../../src/common/api/keys/pages.ts";
 import { present } from "../../../../src/common/assert.ts";
 import { randomInteger } from "../../../../src/common/random.ts";
 import type { Random } from "../../../../src/common/random.ts";
-import * as keyRows from "../../../../src/storage/keys/key-rows.ts";
+import { PageCache } from "../../../../src/storage/page-cache.ts";
 import { narrowKeys, wideKeys } from "../../../../src/storage/keys/key-width.ts";
 import type { KeyWidth } from "../../../../src/storage/keys/key-width.ts";
 import { stride } from "../../../support/sample.ts";
@@ -31,13 +31,22 @@ async function withKeys(
   return world;
 }
 
-/** How many bytes of runs some work decodes. */
-async function decodedBytes(work: () => Promise<unknown>): Promise<number> {
-  const spies = [vi.spyOn(keyRows, "newestRows"), vi.spyOn(keyRows, "offsetsOfKey")];
+/** How many bytes of rows some work decodes, from the cache or from the disk. */
+async function decodedBytes({ disk }: World, work: () => Promise<unknown>): Promise<number> {
+  const cached = vi.spyOn(PageCache.prototype, "get");
+  const kept = vi.spyOn(PageCache.prototype, "set");
+  let total = 0;
+  disk.onCall = ({ operation, path, bytes = 0 }) => {
+    if (operation === "read" && path.startsWith("keys/")) total += bytes;
+    return "ok";
+  };
   await work();
-  const bytes = spies.flatMap((spy) => spy.mock.calls.map(([rows]) => rows.length));
-  for (const spy of spies) spy.mockRestore();
-  return bytes.reduce((sum, one) => sum + one, 0);
+  disk.onCall = undefined;
+  for (const { value } of cached.mock.results) total += value?.length ?? 0;
+  // A section has no rows. It starts with a zero byte, and a page with the length of a key.
+  for (const [, , bytes] of kept.mock.calls) if (bytes[0] === 0) total -= bytes.length;
+  for (const spy of [cached, kept]) spy.mockRestore();
+  return total;
 }
 
 describe.each([
@@ -156,10 +165,10 @@ describe("a page of keys", () => {
     const world = await withKeys([...numbered(30_000), ...hot], 4096);
     await world.index.write();
     for (const request of [{ after: "k010000" }, { after: "k010100", reverse: true }]) {
-      expect(await decodedBytes(async () => world.keys(request))).toBeLessThan(60_000);
+      expect(await decodedBytes(world, async () => world.keys(request))).toBeLessThan(60_000);
     }
     const middle = async () => world.history({ key: "k010050", before: 45_000 });
-    expect(await decodedBytes(middle)).toBeLessThan(7000);
+    expect(await decodedBytes(world, middle)).toBeLessThan(7000);
     expect(world.readCount).toBeLessThan(10);
   });
 
@@ -234,8 +243,8 @@ describe.each(widths)("long keys with the same $startBytes bytes", (width) => {
     const world = await withOwn(numbered(10_000, start));
     await world.index.write();
     const page = async () => world.keys({ after: `${start}005000`, limit: 2 });
-    expect(await decodedBytes(page)).toBeGreaterThan(500_000);
-    expect(await decodedBytes(page)).toBeLessThan(10_000);
+    expect(await decodedBytes(world, page)).toBeGreaterThan(500_000);
+    expect(await decodedBytes(world, page)).toBeLessThan(10_000);
     const later = `${start}005000`.padEnd(300, "x");
     world.log.put(later);
     await world.index.catchUp();
