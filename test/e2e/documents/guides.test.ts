@@ -7,6 +7,8 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { pipeline } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { format } from "node:util";
 
@@ -90,6 +92,8 @@ describe("on one cluster", () => {
       sleep,
       once,
       createServer,
+      PassThrough,
+      pipeline,
       randomUUID,
       console: { log, error: log },
       // A program that waits for a signal gets it at once.

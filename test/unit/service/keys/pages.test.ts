@@ -42,7 +42,7 @@ async function decodedBytes({ disk }: World, work: () => Promise<unknown>): Prom
   };
   await work();
   disk.onCall = undefined;
-  for (const { value } of cached.mock.results) total += value?.length ?? 0;
+  for (const { value } of cached.mock.results) total += Number(value?.length ?? 0);
   // A section has no rows. It starts with a zero byte, and a page with the length of a key.
   for (const [, , bytes] of kept.mock.calls) if (bytes[0] === 0) total -= bytes.length;
   for (const spy of [cached, kept]) spy.mockRestore();
