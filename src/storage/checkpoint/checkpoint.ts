@@ -12,7 +12,7 @@ import { noRows } from "./rows.ts";
 import type { Rows } from "./rows.ts";
 
 /** The newest disk format that this release knows. */
-export const formatVersionMax = 12;
+export const formatVersionMax = 13;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow extends GivenSettings {
