@@ -1,5 +1,5 @@
 /** Planted bugs in the raise of an old disk format. */
-import { formatFor } from "../../../src/common/formats.ts";
+import { formatFor, formatVersionMin } from "../../../src/common/formats.ts";
 import type { Mutant } from "./mutant.ts";
 
 export const upgradeMutants: readonly Mutant[] = [
@@ -10,6 +10,7 @@ export const upgradeMutants: readonly Mutant[] = [
     file: "src/replica/replica.ts",
     find: "if (this.formats.isPending) {",
     replace: "if (false) {",
+    needs: ({ upgrade }) => (upgrade?.format ?? Infinity) < formatVersionMin,
   },
   {
     name: "upgrade-raise-waits-for-an-append",
@@ -18,7 +19,24 @@ export const upgradeMutants: readonly Mutant[] = [
     file: "src/replica/replica.ts",
     find: "this.formats.isPending && this.#hasAppliedOwnEntry",
     replace: "false",
-    needs: ({ upgrade }) => upgrade?.staysFull === true,
+    needs: ({ upgrade }) => upgrade?.staysFull === true && upgrade.format < formatVersionMin,
+  },
+  {
+    name: "upgrade-leaves-old-members-behind",
+    rule: "R-L1",
+    why: "a leader starts a format that a member of the last release can't read",
+    file: "src/replica/formats.ts",
+    find: "if (format > this.#min) this.#checkMembers(format);",
+    replace: "",
+    needs: ({ upgrade }) => upgrade?.isRolling === true && upgrade.format === formatVersionMin,
+  },
+  {
+    name: "upgrade-never-reaches-the-newest-format",
+    rule: "R-L1",
+    why: "an upgraded cluster keeps the rules of the last release",
+    file: "src/replica/replica.ts",
+    find: "void this.formats.raiseWhenAllCan(signal)",
+    replace: "void signal",
   },
   {
     name: "upgrade-forgets-idempotency-keys",

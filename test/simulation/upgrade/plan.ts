@@ -90,7 +90,7 @@ function planUpgrade(random: SeededRandom, nodeCount: number): UpgradePlan {
     return { stage: random.pick(stages), role, kind };
   };
   return {
-    format: random.chance(0.3) ? formatVersionMin - 1 : random.integer(1, formatVersionMin - 2),
+    format: random.chance(0.4) ? formatVersionMin : random.integer(1, formatVersionMin - 1),
     isRolling: random.chance(0.5),
     stopRate: random.pick([0, 0, 0.5, 1]),
     laggardReturns:

@@ -1,8 +1,9 @@
 /**
  * An upgrade from an old disk format. Nodes first run with `limits.format`, and store what that
  * format can hold. They then restart without the limit, while clients and faults continue, and a
- * leader raises the format to `formatVersionMin`. In the end, every member must have the newest
- * format, and its features must work. The run's usual checks cover the records.
+ * leader raises the format to `formatVersionMin`, and to the newest one once all members know it. In
+ * the end, every member must have that format, and its features must work. The run's usual checks
+ * cover the records.
  */
 import type { NodeCoreParts } from "../../../src/agent/node-core.ts";
 import type { Client } from "../../../src/client/client.ts";
@@ -138,7 +139,8 @@ export class Upgrade {
   /** Call this after each step of a node. */
   look(node: SimulatedNode): void {
     const { nodes } = this.#world;
-    if (this.#isLimited(node) && node.life !== undefined) releaseInsteadOfLapse(node.life);
+    const isEarly = this.#isLimited(node) && this.plan.format < formatVersionMin;
+    if (isEarly && node.life !== undefined) releaseInsteadOfLapse(node.life);
     if (!this.#hasBegun) {
       const { format = 1 } = node.life?.core.replica.state ?? {};
       if (format <= this.plan.format) return;
@@ -146,6 +148,7 @@ export class Upgrade {
     }
     const stage = this.raise.stageOf(node);
     if (stage !== undefined) this.#strikes.look(node, stage);
+    // The newest format needs every member, so the laggard can only miss the first raise.
     if (this.raise.applied >= formatVersionMin) this.#startLaggard();
     const isDone = this.#upgraded.size === nodes.length && !nodes.some((n) => this.#isLimited(n));
     if (isDone) for (const start of this.#deferred.splice(0)) start();
