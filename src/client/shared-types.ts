@@ -65,6 +65,7 @@ export type {
   ParkedJob,
   Queue,
   QueueOptions,
+  RewindOptions,
 } from "./core/queues/queue.ts";
 export type { ScheduleOptions, ScheduleValue } from "./core/queues/schedules.ts";
 export type { QueueWorker, RunningWorker, WorkOptions } from "./core/queues/worker.ts";
