@@ -21,12 +21,13 @@ export interface WatchedQueue
   readonly hasStartsLeft?: boolean;
 }
 
-/** The number of jobs that retention has deleted. Erased jobs were skipped on purpose. */
+/** The number of jobs that retention has deleted. Erasures and rewinds skip jobs on purpose. */
 export function lostCountOf(queue: {
   readonly skipped: number;
   readonly erased?: number | undefined;
+  readonly rewound?: { readonly skipped?: number | undefined } | undefined;
 }): number {
-  return queue.skipped - (queue.erased ?? 0);
+  return queue.skipped - (queue.erased ?? 0) - (queue.rewound?.skipped ?? 0);
 }
 
 /** True if one of the queue's limits keeps its jobs from starting, as far as the caller knows. */

@@ -10,9 +10,7 @@ import type { Replica } from "../../replica/replica.ts";
 import type { LogTrim } from "../../state-machine/log-table.ts";
 import { pageJobs, pageOf } from "../../state-machine/queues/job-pages.ts";
 import type { Queue } from "../../state-machine/queues/table.ts";
-
-/** Is stored for a `deadMs` of 0, so that the rule for expiry has no special case. */
-const unlimitedMs = Number.MAX_SAFE_INTEGER;
+import { unlimitedMs } from "../../state-machine/queues/table.ts";
 
 export function storedSettings<Settings extends Partial<QueueSettings>>(given: Settings): Settings {
   return given.deadMs === 0 ? { ...given, deadMs: unlimitedMs } : given;

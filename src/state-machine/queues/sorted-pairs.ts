@@ -67,10 +67,11 @@ export class SortedPairs {
   }
 
   /** Returns the first number of each of the lowest pairs, in ascending order. */
-  firsts({ below = Infinity, countMax = Infinity }): number[] {
+  firsts({ from = -Infinity, below = Infinity, countMax = Infinity }): number[] {
     const found: number[] = [];
-    for (const chunk of this.#chunks) {
-      for (let at = 0; at < chunk.length; at += 2) {
+    for (let nth = this.#chunkOf(from, -Infinity); nth < this.#chunks.length; nth += 1) {
+      const chunk = this.#chunks[nth] ?? [];
+      for (let at = placeIn(chunk, from, -Infinity); at < chunk.length; at += 2) {
         const first = chunk[at] ?? 0;
         if (first >= below || found.length >= countMax) return found;
         found.push(first);

@@ -51,7 +51,7 @@ function tableOf(saved: Checkpoint, isFormat5 = true) {
   const table = new QueueTable(
     saved,
     () => undefined,
-    () => isFormat5,
+    () => (isFormat5 ? 5 : 4),
   );
   const queue = present(table.get(1), "the queue exists");
   return {

@@ -5,8 +5,8 @@ import { delayed, hourMs, named, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 
-const rewind = async (world: World, from: number | string) =>
-  world.run(world.queues().rewind({ ...named, from }));
+const rewind = async (world: World, from: number | string, skip?: true) =>
+  world.run(world.queues().rewind({ ...named, from, skip }));
 const jobAt = async (world: World, offset: number) =>
   world.run(world.queues().findJob({ ...named, offset }));
 
@@ -26,7 +26,7 @@ test("every job from the start on runs again, with the queue's id and settings",
     expect(await jobAt(world, offset)).toMatchObject({ outcome: "done" });
 });
 
-test("earlier dead, blocked and delayed jobs stay, and earlier waiting ones are skipped", async () => {
+test("skip leaves the earlier dead, blocked and delayed jobs, and raises no alarm", async () => {
   const world = await start({ order: "strict", attempts: 1 });
   await world.add("a", "a");
   await world.take();
@@ -34,8 +34,16 @@ test("earlier dead, blocked and delayed jobs stay, and earlier waiting ones are 
   await world.take();
   await world.add("b", delayed("c", hourMs), "a", "d");
 
-  expect(await rewind(world, -2)).toMatchObject({ dead: 1, blocked: 1, delayed: 1, waiting: 2 });
-  expect(await jobAt(world, 2)).toMatchObject({ state: "finished", outcome: "unknown" });
+  expect(await rewind(world, -2, true)).toMatchObject({
+    dead: 1,
+    blocked: 1,
+    delayed: 1,
+    waiting: 2,
+    skipped: 1,
+  });
+  expect(world.queues().troubles()).toMatchObject([{ skipped: 0 }]);
+  expect(await world.run(world.queues().readings(1))).toMatchObject([{ skipped: 0 }]);
+  expect(await jobAt(world, 2)).toMatchObject({ state: "finished", outcome: "skipped" });
   expect(await world.take("a", { holding: [] })).toEqual(["5/1"]);
   await world.change("drop", "dead");
   expect(await world.take()).toEqual(["1/1"]);
@@ -133,7 +141,7 @@ test("earlier jobs that were blocked, and are waiting now, are skipped", async (
   await world.take();
   await world.change("drop", "dead");
   expect(await rewind(world, "latest")).toMatchObject({ waiting: 0, blocked: 0 });
-  expect(await jobAt(world, 1)).toMatchObject({ state: "finished", outcome: "unknown" });
+  expect(await jobAt(world, 1)).toMatchObject({ state: "finished", outcome: "skipped" });
 });
 
 test("a rewind starts no earlier than the oldest record that retention has left", async () => {

@@ -36,7 +36,7 @@ function open(saved = emptyCheckpoint, keepsOutcomes = true) {
   const table = new QueueTable(
     saved,
     (log) => (log < 3 ? bounds : undefined),
-    () => keepsOutcomes,
+    () => (keepsOutcomes ? 13 : 4),
   );
   const own = () => present(table.get(queue), "the queue exists");
   const apply = (change: QueueChange) => table.apply(change, nowMs).count;
@@ -330,7 +330,7 @@ test("a capture shows that another queue has pushed out a queue's outcomes", () 
   const table = new QueueTable(
     emptyCheckpoint,
     () => ({ startOffset: 0, endOffset: 1e6 }),
-    () => true,
+    () => 13,
   );
   for (const log of [1, 2]) table.apply({ ...create, log, from: 0 }, 0);
   table.apply({ type: "cancel", queue: 1, offsets: [0] }, 0);
