@@ -8,6 +8,7 @@
  *
  * Invariants, which keep such a job from becoming dead: after an expired lease, a last attempt
  * comes first in its answer. A last attempt goes only to a call that has just arrived.
+ * A job's only attempt is never given back once it may have started.
  * Tested in `test/unit/service/queues/attempts.test.ts`: "a job that is taken ahead: %s".
  */
 import { jobErrorBytesMax } from "../../common/api/queues/job-error.ts";
@@ -17,13 +18,15 @@ import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
 import { crashError, expiryError } from "./crashes.ts";
 import { priorityRankOf } from "./job-priorities.ts";
 import type { Lease } from "./leases.ts";
-import type { Waiting } from "./waiting-calls.ts";
+import type { TakeCall } from "./take-calls.ts";
 
 export type Failure = Omit<api.Failure, "lease">;
 
 /** The failures that the leader detects itself, without a report from a worker. */
 export const expiry: Failure = { error: expiryError };
 export const crash: Failure = { error: crashError };
+
+const onlyAttempt = "That was the job's only attempt, so it won't start again by itself.";
 
 /** How long a call counts as new. */
 const newCallMs = 250;
@@ -45,7 +48,7 @@ type Risks = Required<Pick<Lease, "wasBehindOthers" | "wasCallOld">>;
  * no risks, so it can get any job.
  */
 export function risksOf(
-  { reportsLeases, sinceMs, leases }: Pick<Waiting, "reportsLeases" | "sinceMs" | "leases">,
+  { reportsLeases, sinceMs, leases }: Pick<TakeCall, "reportsLeases" | "sinceMs" | "leases">,
   nowMs: number,
 ): Risks {
   return {
@@ -111,7 +114,14 @@ export function afterFailure(
   if (failure.giveUp === true) return { ...job, state: "dead" };
   if (failure.retryMs !== undefined)
     return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
+  if ((attemptsMax ?? settings.attempts) === 1) {
+    const error = failure.interrupted === true ? `${job.error} ${onlyAttempt}` : job.error;
+    return { ...job, state: "dead", ...(error && { error: cutToBytes(error, jobErrorBytesMax) }) };
+  }
   const isLast = attempt >= (attemptsMax ?? settings.attempts);
+  // A suspect keeps its error, and so still runs alone.
+  if (failure.interrupted === true)
+    return { ...job, attempts: attempt - 1, ...(isSuspect && { error: parked?.error ?? expiryError }) };
   // The job didn't run alone, so another one may have caused the crash.
   if (isLast && failure === crash && !isSuspect) return { ...job, attempts: attempt - 1 };
   if (isLast) return { ...job, state: "dead" };

@@ -12,9 +12,7 @@ import { eventLogFor } from "../../state-machine/queues/events.ts";
 import type { EventsFault } from "../../state-machine/queues/events.ts";
 import type { AttemptFacts, JobStep, WithFacts } from "../../state-machine/queues/table.ts";
 import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
-import type { Failure } from "./attempts.ts";
 import type { BacklogParts } from "./backlog.ts";
-import type { Holders } from "./holders.ts";
 import { readRules } from "./leased-records.ts";
 import type { Lease, ReadJob } from "./leases.ts";
 
@@ -22,7 +20,8 @@ export interface EventFactsParts extends Pick<
   BacklogParts,
   "replica" | "reader" | "clock" | "queue" | "change"
 > {
-  readonly holders: Pick<Holders, "leases">;
+  /** By the offset of their job. */
+  readonly leases: ReadonlyMap<number, Lease>;
 }
 
 /**
@@ -67,17 +66,18 @@ export class EventFacts {
     return leases.length + Math.floor(keyBytes / eventBytes);
   }
 
-  /** The event data for a change that ends these leases. Undefined if they get no events. */
-  ofLeases(
-    leases: readonly Lease[],
-    failures?: ReadonlyMap<Lease, Failure>,
-  ): WithFacts | undefined {
-    if (!this.#reserve(leases, failures !== undefined)) return undefined;
+  /**
+   * The event data for a change that ends these leases. Undefined if they get no events.
+   *
+   * @param postponed Only if the attempts have failed: those that don't count.
+   */
+  ofLeases(leases: readonly Lease[], postponed?: ReadonlySet<Lease>): WithFacts | undefined {
+    if (!this.#reserve(leases, postponed !== undefined)) return undefined;
     const { state } = this.#parts.replica;
     const all = leases.map((lease) => {
       if (state.queues.faultOf(lease) === "job-finished") return null;
       const facts = this.#factsOf(lease, lease);
-      const isPostponed = failures?.get(lease)?.retryMs !== undefined;
+      const isPostponed = postponed?.has(lease) === true;
       return isPostponed ? { ...facts, isPostponed } : facts;
     });
     return withShared(all);
@@ -114,7 +114,7 @@ export class EventFacts {
   /** The step of an append that finishes a job, with what its event needs. */
   ofStep(step: JobStep, text: string): JobStep {
     if (!this.isOn) return step;
-    const lease = this.#parts.holders.leases.get(step.offset);
+    const lease = this.#parts.leases.get(step.offset);
     const job = lease?.origin === undefined ? this.#read.get(step.offset) : lease;
     const facts = this.#factsOf(job, lease?.text === text ? lease : undefined);
     const fits = Buffer.byteLength(JSON.stringify(facts.key ?? "")) <= stepKeyBytesMax;
@@ -124,7 +124,7 @@ export class EventFacts {
   /** True if `ofStep` needs `read` first. */
   isUnread(offset: number): boolean {
     if (!this.isOn || this.#read.has(offset)) return false;
-    return this.#parts.holders.leases.get(offset)?.origin === undefined;
+    return this.#parts.leases.get(offset)?.origin === undefined;
   }
 
   /** Reads and caches a job's key and timestamp for `ofStep`. Never rejects. */

@@ -14,19 +14,24 @@
 import { assert } from "../../common/assert.ts";
 import { ProglogError } from "../../common/errors.ts";
 import { workerCountMax } from "../../state-machine/queues/table.ts";
-import type { BacklogParts } from "./backlog.ts";
+import type { Alarm } from "./alarm.ts";
+import type { Backlog, BacklogParts } from "./backlog.ts";
+import { mustRunAlone } from "./crashes.ts";
+import type { Isolation } from "./isolation.ts";
 import { hashOf } from "./job-keys.ts";
 import type { Lease, LeaseName, Worker } from "./leases.ts";
 import { isNewer, leaseTermFloor, leaseText, parseLease } from "./leases.ts";
+import type { Progress } from "./progress.ts";
 import type { KeyedJob } from "./ready-jobs.ts";
+import type { TakeCalls } from "./take-calls.ts";
 
 export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "queue" | "change"> {
-  /** Called when a lease has begun (1) or ended (-1). */
-  readonly onLease: (lease: Lease, change: 1 | -1) => void;
-  /** Called when no worker can hold unknown leases any more. */
-  readonly onKnown: () => void;
-  /** Called if a worker of an earlier term hasn't said in time what it holds. */
-  readonly onLost: () => void;
+  readonly alarm: Alarm;
+  /** Empty at first. Only `Holders` changes it. */
+  readonly leases: Map<number, Lease>;
+  readonly backlog: Pick<Backlog, "hold">;
+  readonly isolation: Pick<Isolation, "began" | "ended">;
+  readonly progress: Pick<Progress, "delete">;
 }
 
 /**
@@ -36,7 +41,7 @@ export const idleMsMax = 10_000;
 
 export class Holders {
   /** By the offset of their job. */
-  readonly leases = new Map<number, Lease>();
+  readonly leases: Map<number, Lease>;
   readonly #parts: HoldersParts;
   readonly #term: number;
   readonly #workers = new Map<string, Worker>();
@@ -46,10 +51,11 @@ export class Holders {
 
   constructor(parts: HoldersParts) {
     this.#parts = parts;
+    this.leases = parts.leases;
     this.#term = leaseTermFloor(parts.replica.state) + parts.replica.term;
     for (const { worker, name, leaseMs } of parts.queue.workers.values()) {
       this.#awaited.set(worker, parts.clock.now() + leaseMs);
-      this.heard(worker, name).joined = Promise.resolve();
+      this.heard(worker, name).hasRow = true;
     }
   }
 
@@ -73,6 +79,7 @@ export class Holders {
       process: /@(.+)/.exec(id)?.[1] ?? name,
       leases: new Map(),
       joined: undefined,
+      hasRow: false,
       heardMs,
       leaseMsMax: Infinity,
       turn: this.#nextTurn(),
@@ -103,7 +110,7 @@ export class Holders {
     return `${this.#term}.${this.#serial}${rewound ? `.${rewound.count}` : ""}`;
   }
 
-  /** Adds the worker to the queue table, unless it's already there. @throws ProglogError */
+  /** Adds a worker without a row to the queue table. @throws ProglogError */
   async join(worker: Worker, name: string): Promise<void> {
     const { queue, change } = this.#parts;
     worker.joined ??= change({ type: "join", queue: queue.queue, worker: worker.id, name }, 1).then(
@@ -115,6 +122,7 @@ export class Holders {
     );
     try {
       await worker.joined;
+      worker.hasRow = true;
     } catch (error) {
       // If the entry is applied after all, the next leader removes the row.
       this.#forget(worker);
@@ -143,12 +151,12 @@ export class Holders {
     }
     if (!this.#awaited.has(worker.id)) return;
     for (const text of holding) this.held(worker, text);
-    this.#stopAwaiting(worker.id);
+    this.#awaited.delete(worker.id);
   }
 
   /** Gives up on a silent worker. Adopts its noted leases (crashes.ts) as already expired. */
   #giveUp(id: string, untilMs: number): void {
-    const { queue, onLost } = this.#parts;
+    const { queue } = this.#parts;
     const worker = this.#workers.get(id);
     for (const [offset, note] of queue.noted) {
       const name = note.worker === id ? parseLease(note.lease) : undefined;
@@ -156,12 +164,7 @@ export class Holders {
       if (this.leases.has(offset) || !this.#mayBeUnknown(name)) continue;
       Object.assign(this.#begin(worker, name), { untilMs, isLost: true });
     }
-    onLost();
-    this.#stopAwaiting(id);
-  }
-
-  #stopAwaiting(id: string): void {
-    if (this.#awaited.delete(id) && this.areKnown) this.#parts.onKnown();
+    this.#awaited.delete(id);
   }
 
   /** How long a lease lasts that this worker gets or renews now. */
@@ -181,7 +184,7 @@ export class Holders {
 
   #begin(worker: Worker, name: LeaseName, job?: KeyedJob): Lease {
     const { key, tenant } = job ?? {};
-    const { clock, onLease } = this.#parts;
+    const { clock, alarm, backlog, isolation } = this.#parts;
     const leaseMs = this.leaseMsOf(worker);
     const { queue, offset, attempt, hash, term, serial, rewinds } = name;
     // A lease of an earlier term may be longer than the queue's setting is now.
@@ -206,7 +209,9 @@ export class Holders {
     assert(!this.leases.has(offset), "a job has at most one lease");
     this.leases.set(offset, lease);
     worker.leases.set(text, lease);
-    onLease(lease, 1);
+    isolation.began(lease, mustRunAlone(this.#parts.queue, offset, attempt));
+    backlog.hold(lease, 1);
+    alarm.at(untilMs);
     return lease;
   }
 
@@ -272,6 +277,11 @@ export class Holders {
     return isKept && !queue.jobs.isOpen(offset) && queue.jobs.parked(offset) === undefined;
   }
 
+  hasUntoldCancellation(worker: Worker): boolean {
+    for (const { over } of worker.leases.values()) if (over === "cancelled") return true;
+    return false;
+  }
+
   /** Returns a worker's leases whose jobs were cancelled, and marks them as reported to it. */
   tellCancelled(worker: Worker): string[] {
     const texts: string[] = [];
@@ -292,17 +302,27 @@ export class Holders {
     if (this.leases.get(lease.offset) !== lease) return;
     this.leases.delete(lease.offset);
     lease.worker.leases.delete(lease.text);
-    this.#parts.onLease(lease, -1);
+    const { alarm, backlog, isolation, progress } = this.#parts;
+    isolation.ended(lease);
+    backlog.hold(lease, -1);
+    progress.delete(lease);
+    // Its worker may be idle now, and its key's next job may start.
+    alarm.in(idleMsMax);
+    alarm.soon();
   }
 
   /**
    * Gives up on silent workers. If the queue's `leaseMs` was lowered, also lowers it in the other
    * workers' rows once that is safe.
    *
-   * @param isWaiting True if the worker waits in a call.
-   * @returns The leases that have expired, and when to call again.
+   * @returns The leases that have expired, whether a worker of an earlier term has failed to say
+   *   what it holds, and when to call again.
    */
-  expire(isWaiting: (worker: Worker) => boolean): { expired: Lease[]; nextMs: number } {
+  expire(calls: Pick<TakeCalls, "get">): {
+    expired: Lease[];
+    hasLostWorker: boolean;
+    nextMs: number;
+  } {
     const { clock, queue } = this.#parts;
     const nowMs = clock.now();
     let nextMs = Infinity;
@@ -310,7 +330,9 @@ export class Holders {
       if (ms > nowMs) nextMs = Math.min(nextMs, ms);
       return ms <= nowMs;
     };
+    const awaitedCount = this.#awaited.size;
     for (const [id, untilMs] of this.#awaited) if (hasPassed(untilMs)) this.#giveUp(id, untilMs);
+    const hasLostWorker = this.#awaited.size < awaitedCount;
     for (const worker of this.#workers.values()) {
       const leaseMs = queue.workers.get(worker.id)?.leaseMs ?? 0;
       const awaitedMs = this.#awaited.get(worker.id) ?? 0;
@@ -318,7 +340,7 @@ export class Holders {
         worker.heardMs + Math.min(queue.settings.leaseMs, idleMsMax),
         awaitedMs,
       );
-      if (worker.leases.size === 0 && !isWaiting(worker) && hasPassed(goneMs)) {
+      if (worker.leases.size === 0 && calls.get(worker) === undefined && hasPassed(goneMs)) {
         this.leave(worker).catch(() => undefined);
       } else if (leaseMs > queue.settings.leaseMs) {
         let lastMs = awaitedMs;
@@ -328,14 +350,10 @@ export class Holders {
         nextMs = Math.min(nextMs, nowMs + Math.min(queue.settings.leaseMs, idleMsMax));
       }
     }
-    // These leases were never sent, or are from before a rewind. Their jobs lose no attempt.
-    for (const lease of this.leases.values())
-      if ((lease.isUnsent === true || this.#isRewound(lease)) && hasPassed(lease.untilMs))
-        this.release(lease);
     const expired = [...this.leases.values()].filter(
       (lease) => hasPassed(lease.untilMs) && !lease.settling,
     );
-    return { expired, nextMs };
+    return { expired, hasLostWorker, nextMs };
   }
 
   /**
@@ -348,10 +366,14 @@ export class Holders {
     if (row === undefined || worker.leaseMsMax < Infinity) return;
     const who = { queue: queue.queue, worker: worker.id };
     worker.leaseMsMax = queue.settings.leaseMs;
-    // With weight 0, the join shares the leave's entry, so no leader ever sees the row missing.
+    const noted = [...queue.noted]
+      .filter(([, note]) => note.worker === worker.id)
+      .map(([offset, { lease }]) => [offset, lease] as const);
+    // With weight 0, these share the leave's entry, so no leader sees the row or its notes missing.
     await Promise.allSettled([
       change({ type: "leave", ...who }, 1),
       change({ type: "join", ...who, name: row.name }, 0),
+      noted.length > 0 && change({ type: "note", ...who, noted }, 0),
     ]);
     worker.leaseMsMax = Infinity;
   }

@@ -3,14 +3,13 @@
  * long for the bucket, because leases expire meanwhile.
  */
 import { rulesOf } from "../../common/api/queues/job-options.ts";
-import type { LeasedJob } from "../../common/api/queues/queues.ts";
 import { present } from "../../common/assert.ts";
 import type { LogRecord } from "../../common/record.ts";
 import { recordBytes } from "../../common/record.ts";
 import { waitFor } from "../waiting.ts";
 import type { BacklogParts } from "./backlog.ts";
 import { answerBytesMax } from "./job-records.ts";
-import type { Lease, ReadJob } from "./leases.ts";
+import type { Lease, ReadJob, Worker } from "./leases.ts";
 
 type Sources = Pick<BacklogParts, "reader" | "clock" | "queue">;
 
@@ -19,31 +18,42 @@ const waitShare = 1 / 4;
 const coldWaitMsMax = 500;
 
 /**
- * Reads as many of the leased jobs as fit into a response. It leaves out those that the bucket
- * doesn't deliver soon, because a lease that expired meanwhile would cost its job an attempt. The
- * read in flight continues, so a later call finds its records in the cache.
+ * Reads as many of the leased jobs as fit into their workers' answers, in the order in which they
+ * should start. It leaves out those that the bucket doesn't deliver soon, because a lease that
+ * expired meanwhile would cost its job an attempt. The read in flight continues, so a later call
+ * finds its records in the cache.
  *
- * A slow disk cuts the answer short too, between two reads. Otherwise, all leases of every answer
+ * A slow disk cuts the answers short too, between two reads. Otherwise, all leases of every answer
  * could expire.
  */
-export async function jobsOf(
+export async function recordsOf(
   sources: Sources,
   leases: readonly Lease[],
-  leaseMs: number,
-): Promise<LeasedJob[]> {
-  if (leases.length === 0) return [];
-  const jobs: LeasedJob[] = [];
-  let bytesLeft = answerBytesMax;
+): Promise<Map<Lease, LogRecord>> {
+  const { priorities, leaseMs } = sources.queue.settings;
+  const records = new Map<Lease, LogRecord>();
+  /** For each worker whose answer can take more jobs: the bytes that it has, and its unread jobs. */
+  const open = new Map<Worker, { bytes: number; unreadCount: number }>();
+  for (const { worker } of leases)
+    open.getOrInsert(worker, { bytes: 0, unreadCount: 0 }).unreadCount += 1;
   // Urgent jobs must start first, and stay in an answer that is cut short.
-  const ordered = sources.queue.settings.priorities === true ? leases : byOffset(leases);
+  const ordered =
+    priorities === true
+      ? leases.toSorted((one, other) => one.serial - other.serial)
+      : byOffset(leases);
   const untilMs = sources.clock.now() + waitShare * leaseMs;
-  await read(sources, ordered, leaseMs, (record, { attempt, text }, isLastOfRead) => {
-    if (bytesLeft >= 0) jobs.push({ record, attempt, lease: text });
-    bytesLeft -= recordBytes(record);
-    return bytesLeft >= 0 && (!isLastOfRead || sources.clock.now() < untilMs);
+  await read(sources, ordered, leaseMs, (record, lease, isLastOfRead) => {
+    const answer = open.get(lease.worker);
+    if (answer !== undefined) {
+      records.set(lease, record);
+      answer.bytes += recordBytes(record);
+      answer.unreadCount -= 1;
+      if (answer.bytes > answerBytesMax || answer.unreadCount === 0) open.delete(lease.worker);
+    }
+    return open.size > 0 && (!isLastOfRead || sources.clock.now() < untilMs);
   });
-  bytesLeft = -1;
-  return jobs;
+  open.clear();
+  return records;
 }
 
 /**

@@ -93,6 +93,8 @@ export interface Worker {
   readonly leases: Map<string, Lease>;
   /** Resolves when the worker's row is committed, so that every later leader waits for it. */
   joined: Promise<void> | undefined;
+  /** True once the row is committed. */
+  hasRow: boolean;
   heardMs: number;
   /** While a change lowers `leaseMs` in the worker's row: the new value. Otherwise, Infinity. */
   leaseMsMax: number;
