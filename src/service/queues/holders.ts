@@ -3,8 +3,9 @@
  *
  * A new leader doesn't know the leases of earlier terms. It waits until each worker in the table
  * has reported its leases, or they have expired. Meanwhile it adopts the leases that workers
- * present. So an election doesn't make any job run again. The same happens after a rewind, but the
- * earlier leases are adopted as cancelled, so that they only hold up their keys.
+ * present. So an election doesn't make any job run again. The same happens after a rewind. The
+ * leases of the jobs that it has reopened or skipped are adopted as cancelled, so that they only
+ * hold up their keys.
  *
  * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
  * applied, so the next job of a key starts only after the one before it is durably settled.
@@ -13,6 +14,7 @@
  */
 import { assert } from "../../common/assert.ts";
 import { ProglogError } from "../../common/errors.ts";
+import { isVoidedByRewind } from "../../state-machine/queues/rewinds.ts";
 import { workerCountMax } from "../../state-machine/queues/table.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Backlog, BacklogParts } from "./backlog.ts";
@@ -217,8 +219,11 @@ export class Holders {
 
   /** Why an adopted lease only holds up its key. */
   #overOf(name: LeaseName): Lease["over"] {
-    if (this.#isRewound(name)) return "cancelled";
-    return this.#isFinished(name.offset) ? "finished" : undefined;
+    const { replica, queue } = this.#parts;
+    if (isVoidedByRewind(queue, name)) return "cancelled";
+    if (!this.#isFinished(name.offset)) return undefined;
+    const isDone = replica.state.queues.outcomeOf(queue, name.offset) === "done";
+    return this.#isRewound(name) && !isDone ? "cancelled" : "finished";
   }
 
   /** True if the queue was rewound after this lease was given. */
@@ -255,13 +260,13 @@ export class Holders {
   #mayBeUnknown(name: LeaseName): boolean {
     const { replica, queue } = this.#parts;
     const known = this.leases.get(name.offset);
-    const isRewound = this.#isRewound(name);
-    if (name.queue !== queue.queue || (name.term >= this.#term && !isRewound)) return false;
+    if (name.queue !== queue.queue) return false;
+    if (name.term >= this.#term && !this.#isRewound(name)) return false;
     // A lost cluster may have had another job at this offset.
     if (name.term < leaseTermFloor(replica.state)) return false;
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
-    if (isRewound) return true;
+    if (isVoidedByRewind(queue, name)) return true;
     const ended = parseLease(queue.jobs.parked(name.offset)?.lease ?? "");
     if (ended !== undefined && !isNewer(name, ended)) return false;
     const { startOffset, endOffset } = replica.logs.boundsOf(queue.log);

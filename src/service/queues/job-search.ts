@@ -17,8 +17,18 @@ import type { KeyMatches } from "../../storage/keys/key-index.ts";
 import { keepsKeys } from "../keys/guard.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { hashOf, keyIdOf } from "./job-keys.ts";
+import { isJob } from "./job-records.ts";
 import { inState } from "./job-states.ts";
 import { changeJobsMax } from "./parking.ts";
+
+export interface Selection extends Omit<api.JobSelection, keyof api.InQueue> {
+  /** A key that isn't text, as Kafka's clients can write. */
+  readonly keyBytes?: Uint8Array | undefined;
+}
+
+export function selectsKeys({ key, keyBytes, keyPrefix }: Selection): boolean {
+  return (key ?? keyBytes ?? keyPrefix) !== undefined;
+}
 
 /** The offsets from `from` up to, but not including, `to`. */
 interface Range {
@@ -37,7 +47,7 @@ const work = { page: 1 / 2, job: 1 / 16 };
  */
 export async function* selectJobs(
   dispatcher: Dispatcher,
-  selection: api.JobSelection,
+  selection: Selection,
   range: Range,
 ): AsyncGenerator<number[], void> {
   const group: number[] = [];
@@ -53,14 +63,15 @@ export async function* selectJobs(
 /** Yields a superset of the selected jobs' offsets, ascending. */
 async function* candidates(
   dispatcher: Dispatcher,
-  { state, offsets, key, hasFailed }: api.JobSelection,
+  { state, offsets, key, keyBytes, hasFailed }: Selection,
   { from, to }: Range,
 ): AsyncGenerator<readonly number[], void> {
   const { queue, holders, parts } = dispatcher;
-  const hash = key === undefined ? undefined : hashOf(keyIdOf({ key }));
+  const named = key === undefined ? keyBytes && { keyBytes } : { key };
+  const hash = named && hashOf(keyIdOf(named));
   if (offsets !== undefined || state === "active") {
-    const named = Float64Array.from(new Set(offsets ?? holders.leases.keys()));
-    const all = named.filter((offset) => offset >= from && offset < to).sort();
+    const listed = Float64Array.from(new Set(offsets ?? holders.leases.keys()));
+    const all = listed.filter((offset) => offset >= from && offset < to).sort();
     for (let at = 0; at < all.length; at += changeJobsMax)
       yield await withHash(dispatcher, hash, [...all.subarray(at, at + changeJobsMax)]);
     return;
@@ -122,7 +133,9 @@ async function withHash(
 }
 
 /** True if a record has the selected key, and the selected start of a key. */
-export function hasKey(record: LogRecord, { key, keyPrefix }: api.JobSelection): boolean {
+export function hasKey(record: LogRecord, { key, keyBytes, keyPrefix }: Selection): boolean {
+  if (keyBytes !== undefined)
+    return record.keyBytes !== undefined && Buffer.compare(record.keyBytes, keyBytes) === 0;
   if (key !== undefined && record.key !== key) return false;
   if (keyPrefix === undefined || record.key?.startsWith(keyPrefix) === true) return true;
   // A key from Kafka's clients may have a tenant, and then bytes that aren't text.
@@ -131,13 +144,14 @@ export function hasKey(record: LogRecord, { key, keyPrefix }: api.JobSelection):
 
 async function withKey(
   { queue, parts }: Dispatcher,
-  selection: api.JobSelection,
+  selection: Selection,
   offsets: number[],
 ): Promise<number[]> {
-  if (selection.key === undefined && selection.keyPrefix === undefined) return offsets;
+  if (!selectsKeys(selection)) return offsets;
   const found: number[] = [];
   for await (const records of parts.reader.records(queue.log, offsets)) {
-    for (const record of records) if (hasKey(record, selection)) found.push(record.offset);
+    for (const record of records)
+      if (hasKey(record, selection) && isJob(record)) found.push(record.offset);
   }
   return found;
 }

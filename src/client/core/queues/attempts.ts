@@ -152,8 +152,7 @@ export class Attempts<Job extends AnyJob> {
     timer?.cancel();
     if (reason?.name === "TimeoutError") this.#fail(held, reason);
     else if (held.isCancelled) leases.settle(held, "cancelled");
-    // This isn't a failure of the job. The worker's next call omits its lease, which releases it.
-    else if (reason !== undefined) leases.all.delete(held);
+    else if (reason !== undefined) leases.interrupt(held, reason);
     else if (thrown !== undefined) this.#fail(held, thrown.error);
     else leases.settle(held, "done");
     onEnd();

@@ -2,9 +2,15 @@
  * The leases of one worker: renews them, settles them, and notices when they end.
  *
  * Invariants: one call settles jobs at a time, so the worker leaves only after its jobs are
- * settled. A lease stays until its settling is answered, or its time has passed.
+ * settled. A lease stays until its settling is answered, or its time has passed. The leader hears
+ * of every attempt that has started, because it would otherwise start an only attempt again.
  */
-import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues/queues.ts";
+import type {
+  Failure,
+  InQueue,
+  SettleRequest,
+  Settled,
+} from "../../../common/api/queues/queues.ts";
 import { queueDefaults } from "../../../common/api/queues/settings.ts";
 import { nextTurn } from "../../../common/callbacks.ts";
 import type { Timer } from "../../../common/clock.ts";
@@ -31,6 +37,7 @@ export interface LeasesParts<Job extends AnyJob> extends WorkerContext, Progress
 type WorkerRef = InQueue & { readonly worker: string };
 
 const settleMax = { count: 1000, errorChars: 100_000 };
+const reasonCharsMax = 200;
 /** Leases are renewed after this share of their time. */
 const renewShare = 1 / 4;
 
@@ -42,6 +49,8 @@ export class Leases<Job extends AnyJob> {
   /** The queue's setting, from the last answer. */
   leaseMs = queueDefaults.leaseMs;
   readonly #parts: LeasesParts<Job>;
+  /** The attempts that the worker has given up, until the leader has heard of them. */
+  readonly #interrupted = new SmallSet<Failure>();
   /** The finished job that a call for more jobs is settling. */
   #handedOver: HeldJob<Job> | undefined;
   #isCalling = false;
@@ -73,6 +82,20 @@ export class Leases<Job extends AnyJob> {
     if (!this.all.has(held)) return;
     held.outcome ??= outcome;
     this.#sending ??= this.#send();
+  }
+
+  /** Gives up a lease whose attempt didn't end by itself. @returns False if it was already gone. */
+  interrupt(held: HeldJob<Job>, reason: Error): boolean {
+    if (!this.all.delete(held)) return false;
+    const error = `The attempt was interrupted. ${reason.message.slice(0, reasonCharsMax)}`;
+    this.#interrupted.add({ lease: held.lease, error, interrupted: true });
+    this.#sending ??= this.#send();
+    return true;
+  }
+
+  /** The leases that the leader must not release. */
+  get holding(): string[] {
+    return [...this.all, ...this.#interrupted].map(({ lease }) => lease);
   }
 
   /** If the worker's only job is done, lets the caller settle it. Then call `takeBack`. */
@@ -120,15 +143,16 @@ export class Leases<Job extends AnyJob> {
     this.#nextCheck?.timer.cancel();
     for (const held of this.all) if (held.outcome !== undefined) this.#lose(held);
     this.all.clear();
+    this.#interrupted.clear();
   }
 
   #lose(held: HeldJob<Job>): void {
     held.onSettled?.("unknown");
-    if (!this.all.delete(held) || held.isCancelled) return;
     const blockedMs = Math.round(this.#lateMs);
     const remedy = "Lower concurrency, or raise leaseMs.";
     const why = `The event loop was blocked for at least ${blockedMs} ms. ${remedy}`;
     const lost = leaseLost(blockedMs > this.leaseMs * renewShare ? why : "");
+    if (!this.interrupt(held, lost) || held.isCancelled) return;
     const error = errorIn(lost, held.context);
     if (held.outcome === undefined) held.abort(error);
     this.#parts.onError(error, held.job);
@@ -188,9 +212,14 @@ export class Leases<Job extends AnyJob> {
     await nextTurn(this.calls.parts.clock);
     const isDue = (held: HeldJob<Job>): boolean =>
       held.outcome !== undefined && held !== this.#handedOver;
+    const hasNews = (): boolean =>
+      this.#isLeaving ||
+      this.#isRenewalDue ||
+      this.#interrupted.size > 0 ||
+      [...this.all].some(isDue);
     this.#isCalling = true;
     try {
-      while (this.#isLeaving || this.#isRenewalDue || [...this.all].some(isDue)) {
+      while (hasNews()) {
         await this.#call();
         this.#parts.onSettled();
       }
@@ -203,6 +232,7 @@ export class Leases<Job extends AnyJob> {
 
   async #call(): Promise<void> {
     let sent: Sent<Job> = { ended: [], running: [], leave: false };
+    let interrupted: Failure[] = [];
     const options = { name: "settleJobs", leaseMs: this.leaseMs } as const;
     const { answer, sentMs } = await retryUntilAnswered(this.#parts, options, () => {
       for (const held of sent.ended) held.mayBeOver = true;
@@ -210,8 +240,10 @@ export class Leases<Job extends AnyJob> {
       if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
       sent = this.#choose(sent.running.length > 0);
       this.#ending = sent.ended;
-      return Object.assign(fieldsOf(sent), this.place);
+      interrupted = [...this.#interrupted];
+      return Object.assign(fieldsOf(sent, interrupted), this.place);
     });
+    for (const failure of interrupted) this.#interrupted.delete(failure);
     this.#ending = [];
     if (sent.leave) this.#isLeaving = false;
     this.#note(sent, answer, sentMs);
@@ -261,11 +293,17 @@ interface Sent<Job extends AnyJob> {
   readonly leave: boolean;
 }
 
-function fieldsOf(sent: Sent<AnyJob>): Omit<SettleRequest, keyof WorkerRef> {
+function fieldsOf(
+  sent: Sent<AnyJob>,
+  interrupted: readonly Failure[],
+): Omit<SettleRequest, keyof WorkerRef> {
   const { ended, running, leave } = sent;
   return {
     done: ended.filter(({ outcome }) => outcome === "done").map(({ lease }) => lease),
-    failed: ended.map(({ outcome }) => outcome).filter((outcome) => typeof outcome === "object"),
+    failed: ended
+      .map(({ outcome }) => outcome)
+      .filter((outcome) => typeof outcome === "object")
+      .concat(interrupted),
     release: ended.filter(({ outcome }) => outcome === "cancelled").map(({ lease }) => lease),
     renew: running.map(({ lease }) => lease),
     leave,

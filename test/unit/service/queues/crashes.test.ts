@@ -28,7 +28,7 @@ async function startWithSuspect(): Promise<World> {
 }
 
 test.each([
-  ...[1, 2, 4].map((attempts) => ({ attempts, withLeader: true })),
+  ...[2, 4].map((attempts) => ({ attempts, withLeader: true })),
   ...[2, 4].map((attempts) => ({ attempts, withLeader: false })),
 ])("only the jobs that crash become dead: %j", async ({ attempts, withLeader }) => {
   const error = withLeader ? crashError : expiryError;
@@ -54,6 +54,29 @@ test.each([
   );
   expect(await world.status()).toMatchObject({ done: 4 });
   expect(await world.run(world.queues().status(places[1]))).toMatchObject({ done: 6 });
+});
+
+test.each([
+  ["the queue's", { attempts: 1 }, {}],
+  ["a job's own", {}, { "proglog-attempts": "1" }],
+])("%s only attempt isn't repeated after a crash with the leader", async (_, settings, headers) => {
+  const world = await start({ ...quick, ...settings });
+  await world.add([null, headers]);
+  expect(await world.take("x")).toEqual(["0/1"]);
+  await crash(world);
+  expect(await world.take("y")).toEqual([]);
+  expect((await world.list("dead")).jobs).toMatchObject([{ attempt: 1, error: crashError }]);
+});
+
+test("an only attempt stays noted when its queue's leaseMs is lowered", async () => {
+  const world = await start({ leaseMs: 1100, attempts: 1 });
+  await world.add(null);
+  expect(await world.take("a")).toEqual(["0/1"]);
+  await world.cluster.advance(200);
+  await world.set({ leaseMs: 1000 });
+  await world.cluster.advance(100);
+  await crash(world);
+  expect(await world.take("y")).toEqual([]);
 });
 
 test("a healthy queue writes no notes", async () => {
