@@ -121,7 +121,11 @@ export function afterFailure(
   const isLast = attempt >= (attemptsMax ?? settings.attempts);
   // A suspect keeps its error, and so still runs alone.
   if (failure.interrupted === true)
-    return { ...job, attempts: attempt - 1, ...(isSuspect && { error: parked?.error ?? expiryError }) };
+    return {
+      ...job,
+      attempts: attempt - 1,
+      ...(isSuspect && { error: parked?.error ?? expiryError }),
+    };
   // The job didn't run alone, so another one may have caused the crash.
   if (isLast && failure === crash && !isSuspect) return { ...job, attempts: attempt - 1 };
   if (isLast) return { ...job, state: "dead" };

@@ -87,6 +87,7 @@ test.each([
 
 test.each([
   ["findQueue", (queue: object) => queue],
+  ["rewindQueue", (queue: object) => queue],
   ["putQueue", (queue: object) => ({ queue, isNew: false })],
   ["listQueues", (queue: object) => ({ queues: [queue], next: null })],
 ] as const)("%s names a log for events only to callers that may read it", async (name, answer) => {

@@ -77,7 +77,7 @@ test("a job keeps running during a rewind to a later offset, and starts once", a
 });
 
 test("a rewind that skips a running job aborts its handler, and counts it", async () => {
-  const { cluster, queue } = await start();
+  const { cluster, queue } = await start({ create: true });
   let signal: AbortSignal | undefined;
   queue.work(async (job) => cluster.clock.sleep(60_000, (signal = job.signal)), quiet);
   await queue.add("stale");

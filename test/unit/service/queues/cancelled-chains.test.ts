@@ -1,6 +1,7 @@
 /** Cancelling and erasing jobs whose steps add their successors. */
 import { expect, onTestFinished, test } from "vitest";
 
+import { wholeContentOf } from "../../../../src/common/api/whole-record.ts";
 import { encodeRecords } from "../../../../src/common/record.ts";
 import { stepsMax, Successors } from "../../../../src/service/queues/successors.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";
@@ -21,7 +22,10 @@ async function startChains(isAtomic: boolean) {
       stepCounts.set(key, (stepCounts.get(key) ?? 0) + 1);
       await cluster.clock.sleep(5, job.signal);
       if (!isAtomic) return void (await queue.add("step", { key, after: job }));
-      const parts = ["audit", "steps"].map((name) => ({ log: name, records: [{ key, value: "" }] }));
+      const parts = ["audit", "steps"].map((name) => ({
+        log: client.log(name),
+        records: [{ key, value: "" }],
+      }));
       await client.produceAtomic(parts, { after: job });
     },
     { concurrency: 4, onError: () => undefined },
@@ -55,7 +59,7 @@ test.each<[string, boolean, (chains: Chains, key: string) => Promise<unknown>]>(
     await cluster.advance(50);
     expect(stepCounts.get(key)).toBeLessThanOrEqual((counts.get(key) ?? 0) + 1);
     expect(stepCounts.get("other")).toBeGreaterThan(counts.get("other") ?? 0);
-    if (name === "erase") expect(await other.last(key)).toBeUndefined();
+    if (name === "erase") expect(await other.stream(key).last()).toBeUndefined();
   }
 });
 
@@ -85,8 +89,8 @@ test("an erasure ends the jobs of its key at once, in every queue, and counts th
   const second = { ...named, name: "second" };
   await world.cluster.client().createLog(named.log, { keys: true });
   await world.run(world.queues().put({ ...second, settings: {} }));
-  const keyBytes = Uint8Array.of(0xff);
-  const records = encodeRecords([{ keyBytes, value: Buffer.from("x") }]);
+  const keyBytes = Buffer.of(0xff);
+  const records = encodeRecords([wholeContentOf({ keyBytes, value: Buffer.from("x") })]);
   await world.add("a", "b", "a");
   await world.run(world.core().logs.records(1).produce({ records, hasDetails: true }));
   for (const key of ["a", "a", keyBytes])
@@ -98,9 +102,12 @@ test("an erasure ends the jobs of its key at once, in every queue, and counts th
 
 test("a leader forgets old steps, and says so", () => {
   const successors = new Successors();
-  for (let job = 0; job < stepsMax; job += 1) successors.add(1, { job, from: job + 1, to: job + 2 });
+  for (let job = 0; job < stepsMax; job += 1)
+    successors.add(1, { job, from: job + 1, to: job + 2 });
   expect(successors.since(1, stepsMax / 2)).toBeUndefined();
   expect(successors.since(1, stepsMax / 2 + 1)).toHaveLength(stepsMax / 2);
-  expect(successors.since(1, stepsMax)).toEqual([{ job: stepsMax - 1, from: stepsMax, to: stepsMax + 1 }]);
+  expect(successors.since(1, stepsMax)).toEqual([
+    { job: stepsMax - 1, from: stepsMax, to: stepsMax + 1 },
+  ]);
   expect(successors.since(2, 0)).toEqual([]);
 });
