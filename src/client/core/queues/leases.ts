@@ -175,7 +175,7 @@ export class Leases<Job extends AnyJob> {
       }
       this.#parts.onSettled();
       if (this.all.size > 0) this.#checkAt(nextMs);
-      if (this.#ending.length > 0) void this.#renewAside();
+      if (this.#ending.length + this.#interrupted.size > 0) void this.#renewAside();
       void this.renew();
     });
     this.#nextCheck = { atMs, timer };

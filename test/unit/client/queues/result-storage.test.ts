@@ -5,8 +5,8 @@ import { start } from "./cluster.ts";
 
 const wait = { waitMs: 60_000 };
 
-async function withResults(deliveryTimeoutMs = 60_000) {
-  const { cluster, client: operator } = await start({ attempts: 1 });
+async function withResults(deliveryTimeoutMs = 60_000, attempts = 1) {
+  const { cluster, client: operator } = await start({ attempts });
   const [warnings, errors]: [string[], unknown[]] = [[], []];
   const client = cluster.client({
     deliveryTimeoutMs,
@@ -19,7 +19,7 @@ async function withResults(deliveryTimeoutMs = 60_000) {
 }
 
 test.each(["deleted", "replaced"])("a log that is %s ends the worker, and no job", async (how) => {
-  const { cluster, operator, queue, errors, onError } = await withResults();
+  const { cluster, operator, queue, errors, onError } = await withResults(60_000, 2);
   const worker = queue.work(
     async ({ offset }) => cluster.clock.sleep(offset === 0 ? 100 : 60_000).then(() => "sent"),
     { concurrency: 2, onError },
@@ -32,6 +32,7 @@ test.each(["deleted", "replaced"])("a log that is %s ends the worker, and no job
   expect(errors).toMatchObject([{ code: "unknown-log" }]);
   await expect(worker.closed).rejects.toThrow("in the log results");
   expect(await queue.status()).toMatchObject({ waiting: 3, workers: [] });
+  expect(await queue.job(0)).toMatchObject({ attempt: 0 });
   await expect(queue.work(() => "sent", { onError }).ready).rejects.toThrow("the log results");
 });
 
