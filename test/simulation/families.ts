@@ -14,6 +14,8 @@ import { withGroup } from "./model/groups/plan.ts";
 import { withKafka } from "./model/kafka/plan.ts";
 import { withPipelines } from "./model/pipelines.ts";
 import { modelPlan } from "./model/plan.ts";
+import { withChains } from "./model/queues/chains.ts";
+import { withOldDeadJobs } from "./model/queues/old-dead-jobs.ts";
 import {
   withControls,
   withCrashes,
@@ -22,6 +24,7 @@ import {
   withLongJobs,
   withQueues,
 } from "./model/queues/plan.ts";
+import { withRewinds } from "./model/queues/rewinds.ts";
 import { withStrictOrder } from "./model/queues/strict.ts";
 import { withTenants } from "./model/queues/tenants.ts";
 import { withRemoval } from "./model/removal/plan.ts";
@@ -44,6 +47,13 @@ function ofModel(salt: number, extend: Family["extend"], steps = 7000): Family {
   return { salt, steps, extend: (plan, random, count) => extend(modelPlan(plan, count), random) };
 }
 
+/** Some seeds of a family of queues have rewinds, some have chains, and some have old dead jobs. */
+function ofQueues(family: Family, rewindRate = 0.3): Family {
+  const extend: Family["extend"] = (...given) =>
+    withOldDeadJobs(withChains(withRewinds(family.extend(...given), rewindRate)));
+  return { ...family, extend };
+}
+
 function seldomDamaged(extend: (plan: Plan) => Plan): Family["extend"] {
   return (plan, random) => (random.chance(0.1) ? damagePlan(extend(plan)) : extend(plan));
 }
@@ -61,17 +71,17 @@ const families = {
   logs: { salt: 2_000_000, steps: 14_000, extend: logPlan },
   slow: ofModel(20_000_000, withSlowness, 10_000),
   model: ofModel(3_000_000, seldomDamaged(unchanged)),
-  queues: ofModel(4_000_000, seldomDamaged(withQueues)),
-  crashes: { salt: 4_500_000, steps: 7000, extend: crashPlan },
-  jobs: ofModel(4_700_000, jobPlan),
-  tenants: ofModel(26_000_000, tenantPlan, 5000),
-  strict: ofModel(33_000_000, strictPlan, 6000),
-  events: ofModel(4_800_000, eventPlan),
+  queues: ofQueues(ofModel(4_000_000, seldomDamaged(withQueues))),
+  crashes: ofQueues({ salt: 4_500_000, steps: 7000, extend: crashPlan }),
+  jobs: ofQueues(ofModel(4_700_000, jobPlan)),
+  tenants: ofQueues(ofModel(26_000_000, tenantPlan, 5000)),
+  strict: ofQueues(ofModel(33_000_000, strictPlan, 6000), 0.5),
+  events: ofQueues(ofModel(4_800_000, eventPlan)),
   kafka: ofModel(5_000_000, seldomDamaged(withKafka)),
-  "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
+  "bad-day": ofQueues(ofModel(6_000_000, seldomDamaged(badQueues))),
   "bad-kafka": ofModel(7_000_000, seldomDamaged(badKafka)),
   schedules: ofModel(8_000_000, seldomDamaged(badSchedules)),
-  takeovers: ofModel(23_000_000, takeoverPlan, 5000),
+  takeovers: ofQueues(ofModel(23_000_000, takeoverPlan, 5000)),
   pipelines: ofModel(
     17_000_000,
     (plan, random) => withPipelines(random.chance(0.5) ? withAdverseConditions(plan) : plan),

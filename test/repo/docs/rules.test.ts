@@ -10,7 +10,7 @@ import { describe, expect, test } from "vitest";
 import { filesUnder, read, root } from "../tidy/tree.ts";
 
 /** The number of rules in each family. */
-const families = { E: 17, R: 10, C: 6, P: 9, S: 14, M: 9, Q: 8, T: 3, L: 22, D: 11, B: 4 };
+const families = { E: 17, R: 10, C: 6, P: 9, S: 14, M: 9, Q: 8, T: 3, L: 24, D: 11, B: 4 };
 
 const rules = Object.entries(families).flatMap(([family, count]) =>
   Array.from({ length: count }, (_, at) => `R-${family}${at + 1}`),

@@ -4,6 +4,7 @@
  */
 import type { World } from "../world.ts";
 import type { Call } from "./call.ts";
+import type { Handle } from "./handle.ts";
 import type { Ledger, TrueLog } from "./ledger.ts";
 import type { Moves } from "./moves.ts";
 import type { Program } from "./program.ts";
@@ -22,6 +23,12 @@ export interface Scene {
   readonly deletions: { readonly name: string; readonly call: Call }[];
   /** The calls of `createLog`. To Kafka's clients, such a log is a topic with one partition. */
   readonly creations: { readonly name: string; readonly call: Call }[];
+  readonly erasures: {
+    /** Every call of `erase` is noted here. */
+    readonly calls: { readonly handle: Handle; readonly key: string; readonly call: Call }[];
+    /** Makes such a call. Only seeds with the feature `removal` have this. */
+    erase?: (program: Program, handle: Handle, key: string) => Promise<void>;
+  };
   /** Every call that may change the settings of a log is noted here. */
   readonly logSettings: Settings<TrueLog>;
   /** For the summary of the run. */

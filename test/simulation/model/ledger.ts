@@ -202,7 +202,7 @@ export class Ledger {
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
     this.#clock = new SimulatedProcess(simulation);
-    this.grants = new GrantLedger(simulation);
+    this.grants = new GrantLedger(simulation, this.queues);
   }
 
   /** The time of a wall clock that is right. */

@@ -85,6 +85,7 @@ export class Model {
       moves,
       deletions: [],
       creations: [],
+      erasures: { calls: [] },
       logSettings: new Settings<TrueLog>(world),
       tally: { reads: 0 },
     };

@@ -18,6 +18,7 @@ import { hostMutants } from "./host-mutants.ts";
 import { httpMutants } from "./http-mutants.ts";
 import { kafkaMutants } from "./kafka-mutants.ts";
 import { livenessMutants } from "./liveness-mutants.ts";
+import { lostJobMutants } from "./lost-job-mutants.ts";
 import { modelMutants } from "./model-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { pageMutants } from "./page-mutants.ts";
@@ -53,6 +54,7 @@ export const mutants: readonly Mutant[] = [
   ...inFamily("jobs", jobMutants),
   ...inFamily("tenants", tenantMutants),
   ...inFamily("strict", strictMutants),
+  ...inFamily("queues", lostJobMutants),
   ...inFamily("events", eventMutants),
   ...inFamily("kafka", kafkaMutants),
   ...inFamily("bad-day", adverseConditionMutants),

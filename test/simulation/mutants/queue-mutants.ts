@@ -22,8 +22,8 @@ export const queueMutants: readonly Mutant[] = [
     name: "queue-renewal-forgotten",
     rule: "R-L5",
     why: "the leader confirms a renewal, but lets the lease expire while the handler runs",
-    file: "src/service/queues/dispatcher.ts",
-    find: "lease.untilMs = Math.max(lease.untilMs, clock.now() + leaseMs);",
+    file: "src/service/queues/settlement.ts",
+    find: "lease.untilMs = Math.max(lease.untilMs, clock.now() + holders.leaseMsOf(worker));",
     replace: "void lease;",
   },
   {
@@ -84,8 +84,8 @@ export const queueMutants: readonly Mutant[] = [
     rule: "R-L5",
     why: "a worker that asks for more jobs gives back those that it still runs",
     file: "src/client/core/queues/job-fetcher.ts",
-    find: "[...all].map(({ lease }) => lease)",
-    replace: "[]",
+    find: "const { holding } = this.#leases;",
+    replace: "const holding: string[] = [];",
   },
 ];
 
@@ -174,9 +174,9 @@ export const eventMutants: readonly Mutant[] = [
     name: "event-without-key-after-election",
     rule: "R-L6",
     why: "the event of a job that an earlier leader gave out lacks its key",
-    file: "src/service/queues/dispatcher.ts",
-    find: "changeOf, this.events.isOn);",
-    replace: "changeOf, false);",
+    file: "src/service/queues/settlement.ts",
+    find: "this.#doneChange(some), events.isOn)",
+    replace: "this.#doneChange(some), false)",
   },
   {
     name: "event-repeated-with-next-entry",

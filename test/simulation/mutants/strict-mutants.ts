@@ -1,8 +1,5 @@
-/** Planted bugs in strict order and in rewinds. The family `strict` finds them. */
-import type { Plan } from "../plan.ts";
+/** Planted bugs in strict order. The family `strict` finds them. */
 import type { Mutant } from "./mutant.ts";
-
-const rewinds = ({ model }: Plan): boolean => model?.queues?.rewinds === true;
 
 export const strictMutants: readonly Mutant[] = [
   {
@@ -45,14 +42,5 @@ export const strictMutants: readonly Mutant[] = [
     find: "this.#dueTimes.jobChanged(offset, undefined);",
     replace: "this.#dueTimes.jobChanged(offset, job);",
     needs: ({ model }) => model?.queues?.settings.deadMs === 300,
-  },
-  {
-    name: "rewind-forgets-running-jobs",
-    rule: "R-L5",
-    why: "after a rewind, a job starts while an earlier handler of its key still runs",
-    file: "src/state-machine/queues/table.ts",
-    find: "new Map(old.workers)",
-    replace: "new Map()",
-    needs: rewinds,
   },
 ];

@@ -1,12 +1,10 @@
-/** Checks what a program is told about single jobs: their states, and that they are cancelled. */
-import type { JobStatus } from "../../../../src/common/api/queues/queues.ts";
+/** Checks what a program is told about jobs: their states, and how many are in each. */
+import type { JobStatus, QueueStatus } from "../../../../src/common/api/queues/queues.ts";
 import type { Call } from "../call.ts";
 import type { Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";
-import type { TrueLog } from "../ledger.ts";
-import { selects } from "./job-history.ts";
-import type { Order } from "./job-history.ts";
-import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
+import { skips } from "./queue-ledger.ts";
+import type { Cause, JobEvent, TrueQueue } from "./queue-ledger.ts";
 import type { Runs } from "./runs.ts";
 
 /** A call that has just ended, and the queue that it names. */
@@ -41,8 +39,6 @@ export class Answers {
     const { answer, beganAt } = asked.call;
     const queue = this.#queueOf(asked);
     if (answer === undefined || queue === undefined) return;
-    // Such a job keeps its outcome from before the rewind.
-    if (offset < (queue.row.rewound?.from ?? 0)) return;
     const { state, outcome } = answer.value;
     const events = queue.eventsOf(offset);
     // job-history.ts checks the outcome that the table had. A trim may have passed the job since.
@@ -78,32 +74,37 @@ export class Answers {
     return event.parked.state === "dead" ? "dead" : "unfinished";
   }
 
-  /**
-   * Once a cancellation in any state is acknowledged, each selected job that was there before the
-   * call is finished. grants.ts checks that such a job gets no lease.
-   */
-  checkCancelled(order: Order): void {
-    const { call, state } = order;
-    const queue = this.#queueOf(order);
-    if (state !== "any" || call.answer === undefined || queue === undefined) return;
-    const left = queue.log.records
-      .slice(queue.from, this.#acknowledgedEnd(queue.log, call.beganAt))
-      .filter((record) => selects(order, record))
-      .find(({ offset }) => queue.eventsOf(offset).every(({ parked }) => parked !== undefined));
-    if (left === undefined) return;
-    const what = `outlasts the cancellation of step ${call.beganAt}, which was acknowledged`;
-    this.#scene.world.violate("job-cancelled", `job ${left.offset} of ${String(queue)} ${what}`);
-  }
-
-  /** The end of the last append to a log that was acknowledged before a step. */
-  #acknowledgedEnd(log: TrueLog, at: number): number {
-    const { writes } = this.#scene;
-    const ends = writes.all
-      .filter(({ calls }) => calls.some(({ answer, endedAt }) => answer && endedAt < at))
-      .flatMap((write) => {
-        const [first] = writes.copiesOf(write);
-        return first?.log === log ? first.offset + write.records.length : [];
-      });
-    return Math.max(0, ...ends);
+  /** Each count lies between those at a step before the status was made and now. */
+  checkCounts(handle: Handle, status: QueueStatus, beganAt: number): void {
+    const { ledger, world } = this.#scene;
+    const queue = ledger.queues.all.get(status.id);
+    if (queue === undefined) return world.violate("stranger", `there is no queue ${status.id}`);
+    handle.used(queue.log, "a status");
+    if (!queue.isLive || (queue.rewinds !== undefined && queue.createdAt >= beganAt)) return;
+    const { waiting, active, delayed, blocked = 0, dead, done, skipped, erased = 0 } = status;
+    const records = queue.log.records.slice(queue.from);
+    const oldCount = records.filter(({ at }) => at < beganAt).length;
+    const rangeOf = (causes: readonly Cause[]): [number, number] => [
+      queue.count(causes, beganAt),
+      queue.count(causes),
+    ];
+    const [goneMin, goneMax] = rangeOf(["drop", "cancel", "pass"]);
+    const { from = -1 } = queue.rewound ?? {};
+    const ranges = [
+      [done, ...rangeOf(["done", "result"])],
+      [skipped, ...rangeOf(skips)],
+      [erased, ...rangeOf(["erase"])],
+      [
+        waiting + active + delayed + blocked + dead + done + skipped + queue.goneCount,
+        oldCount - goneMax,
+        records.length - goneMin,
+      ],
+      [Math.min(waiting, active, delayed, dead), 0, Infinity],
+      [status.rewoundTo ?? -1, from, from],
+    ] as const;
+    const wrong = ranges.find(([count, least, most]) => count < least || count > most);
+    if (wrong === undefined) return;
+    const truth = `${wrong[0]} should be from ${wrong[1]} to ${wrong[2]}`;
+    world.violate("job-count", `${String(queue)} shows ${JSON.stringify(status)}, but ${truth}`);
   }
 }

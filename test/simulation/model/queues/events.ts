@@ -10,6 +10,7 @@ import type { Scene } from "../feature.ts";
 import type { TrueRecord } from "../ledger.ts";
 import type { Program } from "../program.ts";
 import { eventLogOf, isEventLog } from "./plan.ts";
+import { isInterruption } from "./queue-ledger.ts";
 import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
 import type { Runs } from "./runs.ts";
 import type { WorkerParts } from "./workers.ts";
@@ -55,12 +56,14 @@ export class Events {
     if (answer === undefined) return;
     const texts = answer.value.map((event) => JSON.stringify(event));
     const stored = this.#stored();
-    const isRight = ({ id, name, log }: TrueQueue): boolean => {
+    const isRight = (one: TrueQueue): boolean => {
+      const { id, name, log } = one;
+      const since = one.homeOf(offset).createdAt;
       const all = stored.get(`${id}/${offset}`) ?? [];
       const isErased = log.records[offset] !== undefined && erasureOf(log.records[offset]);
       const wanted = all.filter(
         ({ at, value, removed }) =>
-          texts.includes(value) || (at < beganAt && !removed && !isErased),
+          texts.includes(value) || (since < at && at < beganAt && !removed && !isErased),
       );
       return name === queue.name && wanted.map(({ value }) => value).join() === texts.join();
     };
@@ -103,11 +106,15 @@ export class Events {
     // The table can't tell these from their repeats by the attempt's number, but the handlers can.
     const postponed = records.filter(({ value }) => value.includes('"outcome":"postponed"'));
     const asked = this.#runs.all.filter(
-      (run) => run.queue === queue && run.record === job && run.ending?.type === "retry",
+      (run) =>
+        run.queue.id === queue.id &&
+        run.record === job &&
+        (run.ending?.type === "retry" || run.wasInterrupted === true),
     );
     if (postponed.length > asked.length)
       return "has more postponements than its handlers asked for";
     for (const [nth, end] of changes.entries()) {
+      if (end.rewinds !== queue.rewinds) continue;
       const isDeadAtOnce = end.cause === "park" && end.parked?.state === "dead";
       if (!isDeadAtOnce && !["done", "result", "fail"].includes(end.cause)) continue;
       const record = records[0]?.index === end.index ? records.shift() : undefined;
@@ -115,8 +122,8 @@ export class Events {
         if (this.#isOwed(queue, job, end)) return `has no event for ${JSON.stringify(end)}`;
         continue;
       }
-      const attempt = (changes[nth - 1]?.parked?.attempts ?? 0) + 1;
-      if (!this.#fits(record, { queue, job, end, attempt }))
+      const before = changes[nth - 1]?.parked;
+      if (!this.#fits(record, { queue, job, end, before }))
         return `has the event ${record.key}=${record.value} for ${JSON.stringify(end)}`;
       const erasure = record.key === job.key ? erasureOf(job) : undefined;
       if (erasure !== undefined && erasureOf(record)?.index !== erasure.index)
@@ -129,8 +136,10 @@ export class Events {
   /** An end that was on its way while events were turned on may lack one. */
   #isOwed(queue: TrueQueue, job: TrueRecord, end: JobEvent): boolean {
     const { logs } = this.#scene.ledger;
-    const runs = this.#runs.all.filter((run) => run.queue === queue && run.record === job);
-    const grants = runs.map(({ grant }) => grant.at).filter((at) => at < end.at);
+    const grants = this.#runs
+      .of(queue, job)
+      .map(({ grant }) => grant.at)
+      .filter((at) => at < end.at);
     const since = Math.max(job.at, ...grants);
     const wasOn = queue.settings.every(
       ({ at, events }, nth) =>
@@ -150,14 +159,17 @@ export class Events {
       queue,
       job,
       end,
-      attempt,
-    }: { queue: TrueQueue; job: TrueRecord; end: JobEvent; attempt: number },
+      before,
+    }: { queue: TrueQueue; job: TrueRecord; end: JobEvent; before: JobEvent["parked"] },
   ): boolean {
     const { ledger, world } = this.#scene;
     const event = JSON.parse(value) as Stored;
     const { parked, cause, index } = end;
+    const attempt = (before?.attempts ?? 0) + 1;
     const isPostponed =
-      cause === "fail" && parked?.attempts === attempt - 1 && parked.error !== crashError;
+      cause === "fail" &&
+      parked?.attempts === attempt - 1 &&
+      (parked.error !== crashError || isInterruption(before, parked));
     const outcome = isPostponed ? "postponed" : (parked?.state ?? "done");
     const hasErasure = queue.log.records.some(({ kind }) => kind === "erasure");
     const mayLackKey = job.key === undefined || hasErasure || world.plan.flipsBits;

@@ -10,7 +10,7 @@ import type { Lease } from "../../../../src/service/queues/leases.ts";
 import { Processes } from "../../../../src/service/queues/processes.ts";
 import type { Simulation } from "../../../../src/testing/simulation.ts";
 import { isSuspect } from "./queue-ledger.ts";
-import type { TrueQueue } from "./queue-ledger.ts";
+import type { QueueLedger, TrueQueue } from "./queue-ledger.ts";
 
 export interface Grant extends Pick<Lease, "queue" | "offset" | "term" | "rewinds"> {
   /** Terms start again in a restored cluster. */
@@ -22,13 +22,15 @@ export interface Grant extends Pick<Lease, "queue" | "offset" | "term" | "rewind
   readonly leaderMs: number;
   readonly trueMs: number;
   /** The settings that the leader had applied. */
-  readonly limits: typeof optionalQueueDefaults & Pick<QueueSettings, "order">;
+  readonly limits: typeof optionalQueueDefaults & Pick<QueueSettings, "order" | "attempts">;
   /** The queue's leases at its leader, including this one. */
   readonly leaseCount: number;
   /** True if it is for the last attempt of a suspect of a crash. */
   readonly mustBeAlone: boolean;
   /** True if its process has several of the queue's leases, and one of them must be alone. */
   readonly isCrowded: boolean;
+  /** True if the leader finds the table too large, although few pages have unfinished jobs. */
+  readonly isSlowedByDead: boolean;
   /** The hashes of the keys that leases held. Undefined unless priorities or tenants decided. */
   readonly heldHashes: readonly number[] | undefined;
   /** The offsets of the other jobs that were running. Undefined if any is from an earlier term. */
@@ -41,10 +43,12 @@ export class GrantLedger {
   /** By the text of the lease, oldest first. */
   readonly all = new Map<string, Grant>();
   readonly #simulation: Simulation;
+  readonly #queues: QueueLedger;
   /** The calls that have waited for a job, with the step at which each ended. */
   readonly #waits: { readonly process: string; endedAt: number }[] = [];
 
-  constructor(simulation: Simulation) {
+  constructor(simulation: Simulation, queues: QueueLedger) {
+    this.#queues = queues;
     this.#simulation = simulation;
   }
 
@@ -138,8 +142,12 @@ export class GrantLedger {
           (one) =>
             mustBeAlone || (one.term === term && this.all.get(one.text)?.mustBeAlone === true),
         ),
+      isSlowedByDead:
+        backlog.isCrowded &&
+        parts.replica.appliedIndex >= this.#queues.changedIndex &&
+        2 * this.#queues.busyPageCount <= (parts.limits.pagesMax ?? Infinity),
       heldHashes: others?.map(({ hash }) => hash),
-      running: others?.every((one) => one.term === term)
+      running: others?.every((one) => one.term === term && one.rewinds === lease.rewinds)
         ? others.filter(({ settling }) => !settling).map((one) => one.offset)
         : undefined,
       answeredAt: Infinity,

@@ -1,6 +1,6 @@
 /**
  * Checks the leases that leaders have given out: they keep the queue's limits, and none is for a
- * job that was cancelled or replaced. runs.ts checks `activeMax` again, as the handlers see it.
+ * job that is gone or replaced. runs.ts checks `activeMax` again, as the handlers see it.
  */
 import type { Scene } from "../feature.ts";
 import type { Grant } from "./grant-ledger.ts";
@@ -19,6 +19,8 @@ export function judgeGrants(scene: Scene, queue: TrueQueue): void {
     if (activeMax > 0 && leaseCount > activeMax)
       violate("active-max", `as one of ${leaseCount}, but the limit is ${activeMax}`);
     if (grant.isCrowded) violate("job-alone", "although a job must run alone");
+    if (grant.isSlowedByDead)
+      violate("job-priority", "without regard to priorities, only because of dead jobs");
     const first = startsMax > 0 ? grants[nth - startsMax] : undefined;
     if (first !== undefined && isInPeriod(scene, queue, first, grant))
       violate("starts-max", `after ${startsMax} others in ${startsPerMs} ms, from ${first.at} on`);
@@ -26,9 +28,9 @@ export function judgeGrants(scene: Scene, queue: TrueQueue): void {
     const before = grants.slice(0, nth).findLast((one) => tenantOf(one) === tenantOf(grant));
     if (before !== undefined && isInInterval(scene, queue, before, grant))
       violate("tenant-interval", `too soon after its tenant's start at step ${before.at}`);
-    const end = queue.eventsOf(offset).find(({ cause }) => cause === "cancel" || cause === "drop");
+    const end = queue.eventsOf(offset).find(({ parked }) => parked === undefined);
     if (end !== undefined && end.at < at)
-      violate("job-cancelled", `although it was cancelled at step ${end.at}`);
+      violate("job-cancelled", `although it went at step ${end.at} (${end.cause})`);
     if (wasReplaced(queue, grant)) violate("job-replaced", "although its key has a newer job");
   }
 }

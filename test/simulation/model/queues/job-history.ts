@@ -1,7 +1,7 @@
 /**
  * Checks at the end of a run that something explains each change of a job: a handler, a lease that
  * has ended, a call of an operator, a newer job of its key, an erasure, or retention by size. So
- * no job is lost or done twice.
+ * no job is lost or done twice. Each job that was skipped must be counted.
  */
 import { crashError } from "../../../../src/service/queues/crashes.ts";
 import { mayActAt } from "../call.ts";
@@ -9,27 +9,23 @@ import type { Call } from "../call.ts";
 import type { Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";
 import type { TrueRecord } from "../ledger.ts";
+import { selects } from "./chains.ts";
+import type { Chains, Selection } from "./chains.ts";
 import { judgeGrants } from "./grants.ts";
-import { isEnd, isNoJob, isSuspect } from "./queue-ledger.ts";
+import { isEnd, isInterruption, isNoJob, isSuspect, skips } from "./queue-ledger.ts";
 import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
 import { nameOf } from "./runs.ts";
 import type { Run, Runs } from "./runs.ts";
-import { isAlwaysStrict, isErased } from "./strict.ts";
+import { earlierOfKey, isAlwaysStrict, isErased } from "./strict.ts";
 
-/** A call that may delete or rewind a queue, or change its jobs. */
-export interface Order {
-  readonly type: "delete" | "rewind" | "retryDead" | "dropDead" | "runNow" | "cancel";
+/** A call that may delete a queue, or change its jobs. */
+export interface Order extends Selection {
+  readonly type: "delete" | "retryDead" | "dropDead" | "runNow" | "cancel";
   readonly handle: Handle;
   readonly name: string;
   readonly call: Call;
-  readonly offsets?: readonly number[] | undefined;
-  readonly key?: string | undefined;
   /** Of a cancellation. By default, it is for delayed jobs. */
   readonly state?: "any" | undefined;
-}
-
-export function selects({ offsets, key }: Order, record: TrueRecord): boolean {
-  return offsets?.includes(record.offset) !== false && (key ?? record.key) === record.key;
 }
 
 interface Change {
@@ -45,10 +41,12 @@ export class JobHistory {
   readonly orders: Order[] = [];
   readonly #scene: Scene;
   readonly #runs: Runs;
+  readonly #chains: Chains;
   /** The steps at which a restored or recovered cluster took over. */
   readonly #foundings: number[] = [];
 
-  constructor(scene: Scene, runs: Runs) {
+  constructor(scene: Scene, runs: Runs, chains: Chains) {
+    this.#chains = chains;
     this.#scene = scene;
     this.#runs = runs;
     scene.ledger.clusterWatchers.push(() => void this.#foundings.push(scene.ledger.now));
@@ -61,6 +59,8 @@ export class JobHistory {
       this.#judgeQueue(queue);
       judgeGrants(this.#scene, queue);
     }
+    for (const order of this.orders) if (order.state === "any") this.#chains.judgeStop(order);
+    for (const erasure of this.#scene.erasures.calls) this.#chains.judgeStop(erasure);
     for (const run of this.#runs.all) {
       const [copy] = run.result === undefined ? [] : writes.copiesOf(run.result);
       const last = run.queue.eventsOf(run.record.offset).at(-1);
@@ -76,23 +76,23 @@ export class JobHistory {
     if (!/^(look|(look adopt|create)( set| join)*)$/.test(uses))
       world.violate("first-options", `${String(queue)} has had these changes: ${uses}`);
     if (queue.uses.includes("adopt")) world.count("queues-adopted");
-    const { done, skipped, jobs } = queue.row;
-    const counted = [done, skipped, jobs.parkedCount, jobs.deadCount].join();
+    const { done, skipped, erased = 0, jobs } = queue.row;
+    const counted = [done, skipped, erased, jobs.parkedCount, jobs.deadCount].join();
     const parked = queue.parked();
     const dead = parked.filter(({ state }) => state === "dead");
     const truth = [
       queue.count(["done", "result"]),
-      queue.count(["skip"]),
+      queue.count(skips),
+      queue.count(["erase"]),
       parked.length,
       dead.length,
     ].join();
     if (queue.isLive && counted !== truth) {
-      const what = `counts ${counted} done, skipped, parked and dead jobs`;
+      const what = `counts ${counted} done, skipped, erased, parked and dead jobs`;
       world.violate("job-count", `${String(queue)} ${what}, but has ${truth}`);
     }
-    if (queue.isRewound) world.count("queues-rewound");
-    const ends = this.ordersFor(queue, queue.isRewound ? "rewind" : "delete", queue.deletedAt);
-    if (queue.deletedAt === Infinity || ends.length > 0) return;
+    const ends = this.ordersFor(queue, "delete", queue.deletedAt);
+    if (queue.deletedAt === Infinity || queue.isRewound || ends.length > 0) return;
     world.violate(
       "unasked",
       `no call explains that ${String(queue)} went at step ${queue.deletedAt}`,
@@ -101,10 +101,11 @@ export class JobHistory {
 
   #judgeJob(queue: TrueQueue, record: TrueRecord): void {
     const events = queue.eventsOf(record.offset);
-    const all = this.#runs.all.filter((run) => run.queue === queue && run.record === record);
+    const all = this.#runs.of(queue, record);
     const violate = (promise: string, what: string): never =>
       this.#scene.world.violate(promise, `job ${record.offset} of ${String(queue)} ${what}`);
     for (const [nth, event] of events.entries()) {
+      if (event.rewinds !== queue.rewinds) continue;
       const before = events[nth - 1];
       const runs = all.filter(({ beganAt }) => beganAt <= event.at);
       const isGone = before !== undefined && before.parked === undefined;
@@ -129,10 +130,7 @@ export class JobHistory {
     const { cause, outcome } = event;
     if (outcome === undefined) return true;
     // A trim leaves no outcomes.
-    const isTrim = cause === "skip" && record.removed?.index !== event.index;
-    // A rewind that skips jobs makes the outcomes before its start unknown.
-    const isKept = record.offset < (change.queue.row.rewound?.from ?? 0);
-    if (outcome === "unknown") return isTrim || isKept;
+    if (outcome === "unknown") return cause === "skip";
     if (cause === "done" || cause === "result") return outcome === "done";
     if (isEnd(before) && cause !== "pass") return outcome === "failed";
     if (cause !== "cancel") return outcome === (cause === "drop" ? "cancelled" : "skipped");
@@ -161,13 +159,14 @@ export class JobHistory {
           isEnd(event) && this.#isBetween(event.parked?.atMs, record.timestampMs, event.wallMs)
         );
       case "block": {
-        const { after = Infinity } = event.parked ?? {};
         // The same entry may let that job die, or retry it.
-        const events = queue.eventsOf(after).filter(({ index }) => index <= event.index);
-        const earlier = events.findLastIndex(({ index }) => index < event.index);
-        const isDead = events.slice(Math.max(0, earlier)).some(isEnd);
+        const isDead = ({ offset }: TrueRecord): boolean => {
+          const events = queue.eventsOf(offset).filter(({ index }) => index <= event.index);
+          const earlier = events.findLastIndex(({ index }) => index < event.index);
+          return events.slice(Math.max(0, earlier)).some(({ parked }) => parked?.state === "dead");
+        };
         this.#scene.world.count("jobs-blocked");
-        return after < record.offset && queue.log.records[after]?.key === record.key && isDead;
+        return event.parked?.state === "behind" && earlierOfKey(record).some(isDead);
       }
       case "fail":
         return !wasDead && this.#isFailure(change);
@@ -183,23 +182,32 @@ export class JobHistory {
       }
       case "cancel":
         return isNoJob(record, event.at) || this.#isCancelled(change) || this.#isReplaced(change);
-      case "keep":
       case "pass":
         return record.at <= queue.createdAt;
+      case "rewind":
+        // rewinds.ts checks which jobs a rewind skips.
+        return event.parked === undefined;
       case "skip":
-        if (
-          queue.settings.some(({ order }) => order === "strict") &&
-          isErased(queue, record, event.at + 1)
-        )
-          return true;
-        return queue.log.hasHadSizeLimit || record.removed?.index === event.index;
+        return queue.log.hasHadSizeLimit;
+      case "erase":
+        return (
+          record.removed?.index === event.index ||
+          this.#chains
+            .lineOf(queue, record, { key: record.key })
+            .some((one) => isErased(queue, one, event.at + 1))
+        );
     }
   }
 
-  /** Even a request that arrives late spares the jobs that came after its call was over. */
+  /**
+   * Even a request that arrives late spares the jobs that came after its call was over, except for
+   * the successors of those that it selects.
+   */
   #isCancelled({ queue, record, event }: Change): boolean {
     return this.ordersFor(queue, "cancel", event.at).some(
-      (order) => order.state === "any" && record.at <= order.call.endedAt && selects(order, record),
+      (order) =>
+        order.state === "any" &&
+        this.#chains.lineOf(queue, record, order).some(({ at }) => at <= order.call.endedAt),
     );
   }
 
@@ -228,11 +236,19 @@ export class JobHistory {
     const attempt = (before?.parked?.attempts ?? 0) + 1;
     const tries = runs.filter((run) => run.attempt === attempt);
     const { attempts, backoffMs, backoffMsMax } = queue.settingsAt(at);
-    const isLast = attempt >= (this.#runs.rules.get(record.value)?.attempts ?? attempts);
+    const attemptsMax = this.#runs.attemptsOf(record, { attempts });
+    const isLast = attempt >= attemptsMax;
+    if (attemptsMax > 1 && isInterruption(before?.parked, parked)) {
+      this.#scene.world.count("jobs-interrupted");
+      const isDue = parked.state === "retry" && this.#isBetween(parked.atMs, record.wallMs, wallMs);
+      if (isDue && parked.attempts === attempt - 1 && tries.some((run) => run.wasInterrupted))
+        return true;
+      if (!isSuspect(parked)) return false;
+    }
     if (parked.error === crashError) {
       this.#scene.world.count(`jobs-crashed-${parked.state}`);
-      // Only a suspect has run alone. Any other job keeps its last attempt.
-      if (isLast && !isSuspect(before?.parked))
+      // Only a suspect has run alone. Any other job keeps its last attempt, unless it has no other.
+      if (isLast && attemptsMax > 1 && !isSuspect(before?.parked))
         return parked.state === "retry" && parked.attempts === attempt - 1;
     }
     if (parked.attempts === attempt - 1) {
@@ -247,8 +263,7 @@ export class JobHistory {
       const mayDie = isLast || tries.some(({ ending }) => ending?.type === "give-up");
       return mayDie && this.#isBetween(parked.atMs, record.wallMs, wallMs);
     }
-    // A job whose only lease has expired may never have started.
-    if (isLast && !(attempt === 1 && parked.error?.includes("lease has expired"))) return false;
+    if (isLast) return false;
     const pauseMs = Math.min(backoffMs * 2 ** (attempt - 1), backoffMsMax);
     // A job that is in the way may be parked between its failure and that failure's entry.
     const sinceMs = before?.cause === "park" ? before.parked?.atMs : before?.wallMs;

@@ -69,7 +69,7 @@ export class JobOptions {
     const { ledger } = this.#scene;
     for (const added of this.#added) this.#judgeAdded(added);
     // A cancellation keeps its jobs from starting, even if it's never applied.
-    if (this.#plan.controls !== undefined) return;
+    if ((this.#plan.controls ?? this.#plan.chainRate) !== undefined) return;
     for (const queue of ledger.queues.all.values())
       for (const grant of ledger.grants.answered(queue)) this.#judgeGrant(queue, grant);
   }

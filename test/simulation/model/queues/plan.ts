@@ -27,6 +27,10 @@ export interface QueuePlan {
   readonly hasEvents?: boolean;
   /** Whether operators rewind queues. */
   readonly rewinds?: boolean;
+  /** Share of the handlers that add a successor with their job's key. Operators then stop some. */
+  readonly chainRate?: number;
+  /** How many dead jobs each queue has before the programs start. */
+  readonly oldDeadCount?: number;
 }
 
 /** Adds queues to a plan of the model. */

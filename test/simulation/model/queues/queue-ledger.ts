@@ -4,14 +4,15 @@
  */
 import type { JobOutcome, QueueSettings } from "../../../../src/common/api/queues/queues.ts";
 import { crashError, expiryError } from "../../../../src/service/queues/crashes.ts";
+import { pageOf } from "../../../../src/state-machine/queues/job-pages.ts";
 import { QueueTable } from "../../../../src/state-machine/queues/table.ts";
 import type { JobStep, Queue, QueueChange } from "../../../../src/state-machine/queues/table.ts";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.ts";
 import type { Moment, TrueLog, TrueRecord } from "../ledger.ts";
 
 /**
- * `result` is an append with `after`, and `skip` a trim or an erasure. A late `from` or a rewind can
- * `pass` a job, and a rewind can `keep` an earlier one.
+ * `result` is an append with `after`, `skip` a trim, and `rewind` a rewind that skips the job. A
+ * late `from` can `pass` a job.
  */
 export type Cause =
   | "done"
@@ -23,8 +24,12 @@ export type Cause =
   | "drop"
   | "cancel"
   | "skip"
-  | "pass"
-  | "keep";
+  | "erase"
+  | "rewind"
+  | "pass";
+
+/** The changes that a queue counts in `skipped`. */
+export const skips: readonly Cause[] = ["skip", "erase", "rewind"];
 
 export interface JobEvent extends Moment {
   readonly cause: Cause;
@@ -34,9 +39,14 @@ export interface JobEvent extends Moment {
   readonly parked: ParkedJob | undefined;
   /** By a wall clock that is right. */
   readonly wallMs: number;
+  /** How often the queue had been rewound. */
+  readonly rewinds: number | undefined;
 }
 
-/** A rewind ends one of these, and starts another with the same id. They share their settings. */
+/**
+ * A rewind ends one of these, and starts another with the same id. They share their settings, and
+ * the jobs before the rewind's start, with all their changes.
+ */
 export class TrueQueue {
   readonly id: number;
   readonly log: TrueLog;
@@ -46,6 +56,10 @@ export class TrueQueue {
   /** All settings that it has had, oldest first. */
   readonly settings: (QueueSettings & { readonly at: number })[];
   readonly rewinds: number | undefined;
+  /** The queue that was rewound to make this one. */
+  readonly before: TrueQueue | undefined;
+  /** Where that rewind starts, and its entry's time. */
+  readonly rewound: Queue["rewound"];
   /** The changes of each job, by offset. */
   readonly events = new Map<number, JobEvent[]>();
   /** The changes that decide whose options count. A `look` creates a queue without any. */
@@ -58,16 +72,19 @@ export class TrueQueue {
 
   readonly #startedAt: number;
 
-  /** @param before The queue that was rewound to make this one. */
   constructor(row: Queue, log: TrueLog, before?: TrueQueue) {
+    this.before = before;
+    this.rewound = row.rewound;
     this.settings = before?.settings ?? [];
     this.rewinds = row.rewound?.count;
     this.#startedAt = before?.deletedAt ?? -Infinity;
     this.id = row.queue;
     this.log = log;
     this.name = row.name;
-    this.from = Math.min(row.jobs.floor, before?.from ?? Infinity);
+    this.from = Math.min(row.rewound?.from ?? row.jobs.floor, before?.from ?? Infinity);
     this.row = row;
+    for (let offset = this.from; before && offset < (row.rewound?.from ?? 0); offset += 1)
+      this.events.set(offset, before.events.getOrInsert(offset, []));
   }
 
   get createdAt(): number {
@@ -80,6 +97,17 @@ export class TrueQueue {
 
   eventsOf(offset: number): readonly JobEvent[] {
     return this.events.get(offset) ?? [];
+  }
+
+  /** The queue in which a job was last new. */
+  homeOf(offset: number): TrueQueue {
+    return (offset < (this.rewound?.from ?? 0) ? this.before?.homeOf(offset) : undefined) ?? this;
+  }
+
+  /** True if a job is neither finished nor dead, and no rewind has made it new since. */
+  hasUnfinished(offset: number, now: TrueQueue | undefined): boolean {
+    const isSame = now?.isLive === true && now.homeOf(offset) === this.homeOf(offset);
+    return isSame && !isEnd(this.eventsOf(offset).at(-1));
   }
 
   settingsAt(at: number): QueueSettings {
@@ -97,10 +125,16 @@ export class TrueQueue {
     return [...this.events.values()].flatMap((events) => events.at(-1)?.parked ?? []);
   }
 
-  /** The number of changes with one of these causes before a step. */
+  /** The number of changes with one of these causes, from the last rewind until before a step. */
   count(causes: readonly Cause[], before = Infinity): number {
-    const all = [...this.events.values()].flat();
-    return all.filter(({ cause, at }) => at < before && causes.includes(cause)).length;
+    const own = [...this.events.values()].flat().filter(({ rewinds }) => rewinds === this.rewinds);
+    return own.filter(({ cause, at }) => at < before && causes.includes(cause)).length;
+  }
+
+  /** The number of jobs that were gone before the last rewind, and that it has left alone. */
+  get goneCount(): number {
+    const lasts = [...this.events.values()].flatMap((events) => events.at(-1) ?? []);
+    return lasts.filter(({ parked, rewinds }) => !parked && rewinds !== this.rewinds).length;
   }
 
   toString(): string {
@@ -109,13 +143,9 @@ export class TrueQueue {
   }
 }
 
-/** The state of a job before a rewind's start, if that is dead, blocked or delayed. */
-function keptByRewind(queue: TrueQueue, offset: number): ParkedJob | undefined {
-  const parkedAt = (at: number): ParkedJob | undefined => queue.eventsOf(at).at(-1)?.parked;
-  const job = parkedAt(offset);
-  if (job?.after === undefined) return job?.state === "waiting" ? undefined : job;
-  const isStrict = queue.settings.at(-1)?.order === "strict";
-  return isStrict && parkedAt(job.after)?.state === "dead" ? job : undefined;
+/** It's no change of a dead job if it takes over the jobs that were parked behind another one. */
+function textOf(job: ParkedJob | undefined): string {
+  return JSON.stringify({ ...job, chain: undefined });
 }
 
 /** Returns true if the change has finished its job. */
@@ -128,6 +158,12 @@ export function isSuspect(job: ParkedJob | undefined): boolean {
   return job?.error === crashError || job?.error === expiryError;
 }
 
+/** Returns true if a failure may be an interruption. That leaves a suspect's error as it is. */
+export function isInterruption(before: ParkedJob | undefined, after: ParkedJob): boolean {
+  if (!isSuspect(before)) return after.error?.includes("was interrupted") === true;
+  return after.error === before?.error && after.attempts === before?.attempts;
+}
+
 /** Returns true if queues pass over this offset at a step. */
 export function isNoJob({ kind, removed }: TrueRecord, at: number): boolean {
   return kind === "erasure" || (removed !== undefined && removed.at <= at);
@@ -135,13 +171,15 @@ export function isNoJob({ kind, removed }: TrueRecord, at: number): boolean {
 
 export interface QueueLedgerParts {
   /** The moment of the entry that is being applied; undefined unless that is the first time. */
-  readonly moment: () => Omit<JobEvent, "cause" | "parked"> | undefined;
+  readonly moment: () => Omit<JobEvent, "cause" | "parked" | "rewinds"> | undefined;
   readonly logOf: (id: number) => TrueLog;
 }
 
 export class QueueLedger {
-  /** By id. Those that a rewind has ended have negative keys. */
+  /** By id, oldest first. Those that a rewind has ended have negative keys. */
   readonly all = new Map<number, TrueQueue>();
+  /** The last entry that has changed a queue. A deposed leader may not have applied it. */
+  changedIndex = 0;
   readonly #parts: QueueLedgerParts;
   /** The table that is being changed. */
   #table: QueueTable | undefined;
@@ -164,6 +202,15 @@ export class QueueLedger {
   /** In all queues. */
   get parkedCount(): number {
     return this.live().reduce((sum, queue) => sum + queue.parked().length, 0);
+  }
+
+  /** At least the number of pages, in all queues, that have more than dead and finished jobs. */
+  get busyPageCount(): number {
+    const counts = this.live().map((queue) => {
+      const [first] = queue.unfinished();
+      return first === undefined ? 0 : pageOf(queue.log.records.length) - pageOf(first) + 1;
+    });
+    return counts.reduce((sum, count) => sum + count, 0);
   }
 
   /** Watches all tables of queues in this process. @returns A function that ends the watch. */
@@ -202,17 +249,16 @@ export class QueueLedger {
   #noteChange(id: number, row: Queue | undefined, change: QueueChange): void {
     const moment = this.#parts.moment();
     if (moment === undefined) return;
+    this.changedIndex = moment.index;
     const queue = this.all.get(id) ?? (row && new TrueQueue(row, this.#parts.logOf(row.log)));
     if (queue === undefined) return;
     if (change.type === "rewind" && row !== undefined) {
       Object.assign(queue, { deletedAt: moment.at, isRewound: true });
       const next = new TrueQueue(row, queue.log, queue);
       next.uses.push("create");
-      for (let offset = next.from; offset < row.jobs.floor; offset += 1) {
-        const parked = keptByRewind(queue, offset);
-        next.events.set(offset, [{ ...moment, cause: parked ? "keep" : "pass", parked }]);
-      }
-      this.all.set(-this.all.size, queue).set(id, next);
+      this.all.set(-this.all.size, queue).delete(id);
+      this.all.set(id, next);
+      this.#noteJobs(row, "rewind", [...queue.log.records.keys()].slice(next.from));
       return;
     }
     this.all.set(id, queue);
@@ -227,7 +273,7 @@ export class QueueLedger {
       queue.settings[0] = { ...row.settings, at: queue.createdAt };
       this.#noteJobs(row, "pass", [...queue.log.records.keys()].slice(queue.from));
     }
-    if ("isErased" in change) this.#noteJobs(row, "skip", change.offsets);
+    if ("isErased" in change) this.#noteJobs(row, "erase", change.offsets);
     else if ("offsets" in change) this.#noteJobs(row, change.type, change.offsets);
     else if (change.type === "block")
       this.#noteJobs(
@@ -255,7 +301,7 @@ export class QueueLedger {
   #noteRemoval(row: Queue): void {
     const queue = this.all.get(row.queue);
     for (const { offset, kind } of queue?.log.records.slice(queue.from) ?? []) {
-      this.#noteJobs(row, kind === "erasure" ? "cancel" : "skip", [offset]);
+      this.#noteJobs(row, kind === "erasure" ? "cancel" : "erase", [offset]);
     }
   }
 
@@ -263,6 +309,7 @@ export class QueueLedger {
     const moment = this.#parts.moment();
     const queue = this.all.get(row?.queue ?? 0);
     if (moment === undefined || row === undefined || queue === undefined) return;
+    this.changedIndex = moment.index;
     queue.row = row;
     for (const offset of offsets) {
       const events = queue.eventsOf(offset);
@@ -270,9 +317,10 @@ export class QueueLedger {
       const isSame =
         events.length === 0
           ? row.jobs.isOpen(offset)
-          : JSON.stringify(parked) === JSON.stringify(events.at(-1)?.parked);
+          : textOf(parked) === textOf(events.at(-1)?.parked);
       const outcome = parked === undefined ? this.#table?.outcomeOf(row, offset) : undefined;
-      if (!isSame) queue.events.set(offset, [...events, { ...moment, cause, parked, outcome }]);
+      const event = { ...moment, cause, parked, outcome, rewinds: queue.rewinds };
+      if (!isSame) queue.events.getOrInsert(offset, []).push(event);
     }
   }
 }

@@ -3,28 +3,30 @@
  * each start of a handler, and job-history.ts each change of a job. After the faults, all jobs must
  * get done.
  */
-import type { QueueSettings, QueueStatus } from "../../../../src/common/api/queues/queues.ts";
-import { delayHeaders } from "../../../../src/common/api/queues/queues.ts";
+import type { QueueSettings } from "../../../../src/common/api/queues/queues.ts";
 import type { Feature, Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";
 import type { Program } from "../program.ts";
 import { Settings } from "../settings.ts";
 import { Answers } from "./answers.ts";
+import { Chains } from "./chains.ts";
+import type { Selection } from "./chains.ts";
 import { Events } from "./events.ts";
 import { JobHistory } from "./job-history.ts";
 import type { Order } from "./job-history.ts";
 import { JobOptions } from "./job-options.ts";
+import { addOldDeadJobs, addUnreadable } from "./old-dead-jobs.ts";
 import { eventLogOf } from "./plan.ts";
 import type { QueuePlan } from "./plan.ts";
 import { Progress } from "./progress.ts";
 import type { TrueQueue } from "./queue-ledger.ts";
+import { Rewinds } from "./rewinds.ts";
 import { Runs } from "./runs.ts";
-import type { Delay } from "./runs.ts";
 import { deadBefore } from "./strict.ts";
 import { Worker } from "./workers.ts";
 import type { WorkerParts } from "./workers.ts";
 
-const keys = ["a1", "a1", "a2", "b", "c"];
+const usualKeys = ["a1", "a1", "a2", "b", "c"];
 /** The keys of a bad day. The first is the busy one, and has the same CRC-32 as the second. */
 const [busyKey, twinKey] = ["plumless", "buckeroo"];
 /** A delay that no run outlasts. */
@@ -77,16 +79,21 @@ export function queues(scene: Scene): Feature {
         history: { weight: 12, run: async (program) => office.history(program) },
       }),
       ...(plan.rewinds === true && {
-        rewind: { weight: 4, isEssential: true, run: async (program) => office.rewind(program) },
+        rewind: { weight: 15, isEssential: true, run: async (program) => office.rewind(program) },
       }),
-      ...(plan.settings.order === "strict" && {
-        work: { weight: 40, isLong: true, isEssential: true, run: work },
+      ...(plan.chainRate !== undefined && {
+        stop: { weight: 30, isEssential: true, run: async (program) => office.stopChain(program) },
       }),
+      ...((plan.settings.order === "strict" || (plan.rewinds ?? plan.chainRate) !== undefined) &&
+        plan.hasCrashes !== true && {
+          work: { weight: 40, isLong: true, isEssential: true, run: work },
+        }),
       delete: {
         weight: 0.8,
         run: async (program) => office.order(program, office.any(program), "delete"),
       },
     },
+    prepare: async (program) => office.prepare(program),
     watch: () => office.events.watch(),
     probe: async (program) => office.probe(program),
     judge: () => office.judge(),
@@ -101,6 +108,8 @@ class Office {
   readonly #history: JobHistory;
   readonly #options: JobOptions;
   readonly #answers: Answers;
+  readonly #chains: Chains;
+  readonly #rewinds: Rewinds;
   readonly #settings: Settings<TrueQueue>;
   readonly #scene: Scene;
   readonly #plan: QueuePlan;
@@ -116,13 +125,21 @@ class Office {
     this.#plan = plan;
     this.#runs = new Runs(scene);
     this.events = new Events(scene, this.#runs);
-    this.#history = new JobHistory(scene, this.#runs);
+    this.#chains = new Chains(scene, this.#runs);
+    this.#history = new JobHistory(scene, this.#runs, this.#chains);
     this.#options = new JobOptions(scene, this.#runs, plan);
     this.#answers = new Answers(scene, this.#runs);
+    this.#rewinds = new Rewinds(scene, this.#runs, this.#answers);
     this.#settings = new Settings(scene.world);
   }
 
+  async prepare(program: Program): Promise<void> {
+    if (this.#plan.oldDeadCount === undefined) return;
+    await addOldDeadJobs(this.#scene, this.#runs, { program, plan: this.#plan });
+  }
+
   judge(): void {
+    this.#rewinds.judge();
     this.#history.judge();
     this.#options.judge();
     if (this.#plan.hasEvents === true) this.events.judge();
@@ -140,7 +157,7 @@ class Office {
 
   #anyKey({ random }: Program): string {
     const { badDay } = this.#scene.world.plan;
-    if (badDay === undefined) return random.pick(keys);
+    if (badDay === undefined) return random.pick(usualKeys);
     return random.chance(badDay.busyRate) ? busyKey : random.pick([twinKey, twinKey, "a1", "b"]);
   }
 
@@ -159,29 +176,26 @@ class Office {
     const { random } = program;
     const handle = program.anyHandle();
     const length = random.pick([1, 1, 2, 4]);
-    const write = writes.make(
-      handle,
-      Array.from({ length }, () => (random.chance(0.85) ? this.#anyKey(program) : undefined)),
+    const keys = Array.from({ length }, () =>
+      random.chance(0.85) ? this.#anyKey(program) : undefined,
     );
     if (!random.chance(this.#plan.delayRate)) {
-      await writes.send(program, write);
+      await writes.send(program, writes.make(handle, keys));
       return;
     }
     const delayMs = random.pick([30, 200, 200, 1000, farMs]);
-    const timed = random.chance(0.7) ? { delayMs } : { runAtMs: ledger.wallMs + delayMs };
-    const delay: Delay = random.chance(0.1) ? "unreadable" : timed;
-    for (const { value } of write.records) this.#runs.delays.set(value, delay);
-    if (delay === "unreadable") {
-      const headers = { [delayHeaders.delayMs]: "soon" };
-      const records = write.records.map((record) => ({ ...record, headers }));
-      await writes.follow(program, write, handle.api.produceBatch(records));
-    } else {
-      await writes.send(
-        program,
-        write,
-        "delayMs" in delay ? delay : { runAt: new Date(delay.runAtMs) },
-      );
+    const delay = random.chance(0.7) ? { delayMs } : { runAtMs: ledger.wallMs + delayMs };
+    if (random.chance(0.1)) {
+      await addUnreadable(this.#scene, this.#runs, { program, handle, keys });
+      return;
     }
+    const write = writes.make(handle, keys);
+    for (const { value } of write.records) this.#runs.delays.set(value, delay);
+    await writes.send(
+      program,
+      write,
+      "delayMs" in delay ? delay : { runAt: new Date(delay.runAtMs) },
+    );
   }
 
   async addJobs(program: Program): Promise<void> {
@@ -214,7 +228,7 @@ class Office {
   }
 
   #start(program: Program, place: QueueRef, isDiligent = false, slowKey?: string): Worker {
-    const parts = { scene: this.#scene, runs: this.#runs, plan: this.#plan };
+    const parts = { scene: this.#scene, runs: this.#runs, chains: this.#chains, plan: this.#plan };
     const { handle, queue: plain } = place;
     const other = this.#plan.hasJobOptions === true && !isDiligent ? program.anyHandle() : handle;
     const results = other.name === handle.name ? undefined : other;
@@ -240,7 +254,8 @@ class Office {
     const program = parent.spawn();
     const worker = this.#start(program, this.any(program));
     await parent.pause(parent.random.between(100, 2000));
-    worker.die();
+    if (program.random.chance(0.3)) await worker.closeClient();
+    else worker.die();
   }
 
   /** A worker in the leader's process, which is restarted. Its jobs of one key never end. */
@@ -304,6 +319,18 @@ class Office {
     await this.order(program, place, "cancel", { ...selection, state: "any" });
   }
 
+  /** Cancels or erases a chain at the moment at which one of its steps ends. */
+  async stopChain(program: Program): Promise<void> {
+    const { random } = program;
+    const { erase } = this.#scene.erasures;
+    const { queue, record: { key } = {} } = (await this.#chains.nextStep(program)) ?? {};
+    if (queue === undefined || key === undefined) return;
+    const place = this.#place(program.handle(queue.log.name), queue.name);
+    const selection = random.pick([{}, { key }, { key }, { keyPrefix: key.slice(0, 1) }]);
+    if (erase !== undefined && random.chance(0.5)) await erase(program, place.handle, key);
+    else await this.order(program, place, "cancel", { ...selection, state: "any" });
+  }
+
   async lookUp(program: Program): Promise<void> {
     const { handle, queue } = this.any(program);
     const offset = this.#anyOffset(program, handle);
@@ -353,62 +380,29 @@ class Office {
   }
 
   async rewind(program: Program): Promise<void> {
-    const { handle, queue } = this.any(program);
-    const { random } = program;
-    const from = random.pick(["earliest", -3, this.#anyOffset(program, handle)] as const);
-    const what = `rewind to ${from} of ${queue.name} through ${String(handle)}`;
-    const call = program.begin(what, queue.rewind(from));
-    this.#history.orders.push({ type: "rewind", handle, name: queue.name, call });
-    await call.ended;
+    const place = this.any(program);
+    await this.#rewinds.rewind(program, place, this.#anyOffset(program, place.handle));
   }
 
   async order(
     program: Program,
     { handle, queue }: QueueRef,
-    type: Exclude<Order["type"], "rewind">,
-    selection: Pick<Order, "offsets" | "key" | "state"> = {},
+    type: Order["type"],
+    selection: Selection & Pick<Order, "state"> = {},
   ): Promise<void> {
     const what = `${type} ${JSON.stringify(selection)} of ${queue.name} through ${String(handle)}`;
     const work: Promise<unknown> = type === "delete" ? queue.delete() : queue[type](selection);
     const call = program.begin(what, work);
-    const order = { type, handle, name: queue.name, call, ...selection };
-    this.#history.orders.push(order);
+    this.#history.orders.push({ type, handle, name: queue.name, call, ...selection });
     await call.ended;
-    this.#answers.checkCancelled(order);
   }
 
   /** @returns false if the call fails. */
   async status(program: Program, { handle, queue }: QueueRef): Promise<boolean> {
     const what = `status of ${queue.name} through ${String(handle)}`;
     const { answer, beganAt } = await program.call(what, queue.status());
-    if (answer !== undefined) this.#checkCounts(handle, answer.value, beganAt);
+    if (answer !== undefined) this.#answers.checkCounts(handle, answer.value, beganAt);
     return answer !== undefined;
-  }
-
-  /** Each count lies between those at the start and at the end of the call. */
-  #checkCounts(handle: Handle, status: QueueStatus, beganAt: number): void {
-    const { ledger, world } = this.#scene;
-    const queue = ledger.queues.all.get(status.id);
-    if (queue === undefined) return world.violate("stranger", `there is no queue ${status.id}`);
-    handle.used(queue.log, "a status");
-    if (!queue.isLive || (queue.rewinds !== undefined && queue.createdAt >= beganAt)) return;
-    const { waiting, active, delayed, blocked = 0, dead, done, skipped } = status;
-    const records = queue.log.records.slice(queue.from);
-    const oldCount = records.filter(({ at }) => at < beganAt).length;
-    const ranges = [
-      [done, queue.count(["done", "result"], beganAt), queue.count(["done", "result"])],
-      [skipped, queue.count(["skip"], beganAt), queue.count(["skip"])],
-      [
-        waiting + active + delayed + blocked + dead + done + skipped,
-        oldCount - queue.count(["drop", "cancel", "pass"]),
-        records.length - queue.count(["drop", "cancel", "pass"], beganAt),
-      ],
-      [Math.min(waiting, active, delayed, dead), 0, Infinity],
-    ] as const;
-    const wrong = ranges.find(([count, least, most]) => count < least || count > most);
-    if (wrong === undefined) return;
-    const truth = `${wrong[0]} should be from ${wrong[1]} to ${wrong[2]}`;
-    world.violate("job-count", `${String(queue)} shows ${JSON.stringify(status)}, but ${truth}`);
   }
 
   /** Puts a worker on each queue. @returns true once no job is left. */

@@ -1,6 +1,7 @@
 /**
  * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
- * next of its key, and no other handler holds it or its key. The queue has capacity for it.
+ * next of its key, and no other handler holds it or its key. The queue has capacity for it. An only
+ * attempt doesn't start twice.
  */
 import type { JobRules } from "../../../../src/common/api/queues/job-options.ts";
 import { priorities } from "../../../../src/common/api/queues/queues.ts";
@@ -9,7 +10,7 @@ import type { Scene } from "../feature.ts";
 import type { TrueRecord } from "../ledger.ts";
 import type { Write } from "../writes.ts";
 import type { Grant } from "./grant-ledger.ts";
-import { isEnd, isNoJob } from "./queue-ledger.ts";
+import { isEnd, isNoJob, skips } from "./queue-ledger.ts";
 import type { JobEvent, TrueQueue } from "./queue-ledger.ts";
 import { deadBefore, isAlwaysStrict, isErased } from "./strict.ts";
 import { isGone, tenantIn } from "./tenants.ts";
@@ -29,6 +30,8 @@ export interface Run {
   heldUntil: number;
   /** True if its process has died while it held the job. */
   hasCrashed?: boolean;
+  /** True if its worker has given the attempt up, because it closes or has lost the lease. */
+  wasInterrupted?: boolean;
   ending?: Ending;
   /** Its append with `after`. */
   result?: Write;
@@ -48,6 +51,18 @@ export class Runs {
 
   constructor(scene: Scene) {
     this.#scene = scene;
+  }
+
+  /** The runs of a job since it was last new. */
+  of(queue: TrueQueue, record: TrueRecord): Run[] {
+    const home = queue.homeOf(record.offset);
+    return this.all.filter(
+      (run) => run.record === record && run.queue.homeOf(record.offset) === home,
+    );
+  }
+
+  attemptsOf({ value }: TrueRecord, { attempts }: { readonly attempts: number }): number {
+    return this.rules.get(value)?.attempts ?? attempts;
   }
 
   /** The runs whose leases still hold. A restored or recovered cluster knows of no older lease. */
@@ -98,7 +113,32 @@ export class Runs {
       this.#checkRoom(run);
     }
     if (areTrusted) this.#checkDue(run);
+    this.#checkOnlyAttempt(run);
     this.all.push(run);
+  }
+
+  /** A leader takes a lease away before its time only if the job is over, or new. */
+  checkRevoked(run: Run): void {
+    const { ledger, world } = this.#scene;
+    const { queue, record, grant } = run;
+    if (!world.wallClocks.haveRightSpeed || ledger.replacedAt >= grant.at) return;
+    if (queue.hasUnfinished(record.offset, ledger.queues.all.get(queue.id)))
+      this.#violate("job-revoked", run, "and loses its lease early, although nothing has ended it");
+  }
+
+  /** Only `RetryAfter` and `retryDead` let it start again. A restored cluster doesn't know of it. */
+  #checkOnlyAttempt(run: Run): void {
+    const { queue, record, grant } = run;
+    if (this.attemptsOf(record, grant.limits) !== 1) return;
+    const last = this.of(queue, record).at(-1);
+    if (last?.grant.clusterId !== grant.clusterId || last.ending?.type === "retry") return;
+    const since = Math.min(last.grant.at, grant.at);
+    const events = queue.eventsOf(record.offset);
+    if (
+      events.some(({ cause, at }, nth) => cause === "run" && at >= since && isEnd(events[nth - 1]))
+    )
+      return;
+    this.#violate("job-repeated", run, `although its only attempt began at step ${last.beganAt}`);
   }
 
   /** Returns an earlier job of the record's key that wasn't finished at a step, but had to be. */
@@ -132,7 +172,7 @@ export class Runs {
     // A job may be skipped or cancelled on its way to the handler.
     const events = queue
       .eventsOf(record.offset)
-      .filter(({ cause }) => cause !== "skip" && cause !== "cancel");
+      .filter(({ cause }) => !skips.includes(cause) && cause !== "cancel");
     const last = events.at(-1);
     if (isEnd(last)) this.#violate("job-state", run, `although it ended at step ${last?.at ?? 0}`);
     const failures = last?.parked?.attempts ?? 0;
@@ -143,7 +183,7 @@ export class Runs {
       new Set(queue.settings.map(({ leaseMs }) => leaseMs)).size > 1
     )
       return;
-    const before = this.all.findLast((each) => each.queue === queue && each.record === record);
+    const before = this.of(queue, record).at(-1);
     if (before?.hasCrashed !== true || before.grant.clusterId !== run.grant.clusterId) return;
     if (before.grant.at > last.at) this.#violate("job-crash", run, "but its crash wasn't counted");
   }
@@ -151,11 +191,9 @@ export class Runs {
   #checkDue(run: Run): void {
     const { queue, record } = run;
     const { ledger, world } = this.#scene;
-    const events = queue.eventsOf(record.offset).filter(({ cause }) => cause !== "skip");
+    const events = queue.eventsOf(record.offset).filter(({ cause }) => !skips.includes(cause));
     const last = events.at(-1);
-    const isHurried = events.some(
-      ({ cause, parked }) => cause === "run" || (cause === "keep" && parked?.state !== "delayed"),
-    );
+    const isHurried = events.some(({ cause }) => cause === "run");
     const retryMs = last?.cause === "fail" ? (last.parked?.atMs ?? 0) : 0;
     const earlyMs = Math.max(isHurried ? 0 : this.dueMs(record), retryMs) - ledger.wallMs;
     if (earlyMs > world.wallClocks.slackMs)

@@ -4,7 +4,7 @@ import type { Plan } from "../../plan.ts";
 import type { TrueRecord } from "../ledger.ts";
 import type { TrueQueue } from "./queue-ledger.ts";
 
-/** Gives a plan's queues strict order, and lets operators rewind them in half of the seeds. */
+/** Gives a plan's queues strict order. */
 export function withStrictOrder(plan: Plan): Plan {
   const { model } = plan;
   if (model?.queues === undefined) return plan;
@@ -14,7 +14,6 @@ export function withStrictOrder(plan: Plan): Plan {
     ...model.queues,
     settings: { ...model.queues.settings, ...strict },
     failureRate: random.pick([0.2, 0.5]),
-    rewinds: random.chance(0.5),
   };
   return { ...plan, model: { ...model, queues } };
 }
@@ -23,15 +22,18 @@ export function isAlwaysStrict({ settings }: TrueQueue): boolean {
   return settings.every(({ order }) => order === "strict");
 }
 
+export function earlierOfKey({ log, offset, key }: TrueRecord): TrueRecord[] {
+  return log.records.slice(0, offset).filter((other) => key !== undefined && other.key === key);
+}
+
 /** An earlier job of the record's key that has been dead from before a step until now. */
 export function deadBefore(
   queue: TrueQueue,
-  { offset, key }: TrueRecord,
+  record: TrueRecord,
   since = Infinity,
 ): number | undefined {
-  if (key === undefined) return undefined;
-  return queue.log.records.slice(queue.from, offset).find((other) => {
-    const last = other.key === key ? queue.eventsOf(other.offset).at(-1) : undefined;
+  return earlierOfKey(record).find(({ offset }) => {
+    const last = queue.eventsOf(offset).at(-1);
     return last?.parked?.state === "dead" && last.at < since;
   })?.offset;
 }

@@ -10,6 +10,8 @@ import type { Handle } from "../handle.ts";
 import { anyKeys } from "../keys.ts";
 import type { Program } from "../program.ts";
 import { valueOf } from "../removal/names.ts";
+import type { Write } from "../writes.ts";
+import type { Chains } from "./chains.ts";
 import type { QueuePlan } from "./plan.ts";
 import type { Ending, Run, Runs } from "./runs.ts";
 
@@ -18,6 +20,7 @@ type Job = ConsumedRecord & AnyJob;
 export interface WorkerParts {
   readonly scene: Scene;
   readonly runs: Runs;
+  readonly chains: Chains;
   readonly plan: QueuePlan;
   readonly program: Program;
   readonly handle: Handle;
@@ -41,6 +44,7 @@ export class Worker {
   readonly #parts: WorkerParts;
   readonly #concurrency: number;
   readonly #running = new Set<Run>();
+  readonly #runs = new WeakMap<Job, Run>();
   readonly #api: ReturnType<WorkerParts["queue"]["work"]>;
 
   constructor(parts: WorkerParts) {
@@ -54,8 +58,10 @@ export class Worker {
     const timeoutMs = isDiligent || random.chance(0.5) ? undefined : random.pick([50, 500]);
     const options = { name: this.name, concurrency: this.#concurrency, timeoutMs };
     this.#note(`starts on ${queue.name} of ${String(parts.handle)}: ${JSON.stringify(options)}`);
-    const onError = (error: unknown): void => {
+    const onError = (error: unknown, job?: Job): void => {
       this.#note(`is told: ${String(error)}`);
+      const run = job && this.#runs.get(job);
+      if (run !== undefined && isLeaseLost(error)) run.wasInterrupted = true;
       if (error instanceof ProglogError ? error.code !== "internal" : isPlanned(error)) return;
       // A throw would only reach the worker, but an unhandled rejection ends the run.
       void Promise.reject(error);
@@ -67,6 +73,13 @@ export class Worker {
 
   async close(graceMs: number): Promise<void> {
     await this.#parts.program.call(`close of ${this.name}`, this.#api.close({ graceMs }));
+  }
+
+  /** Closes the worker's client, as a deploy does, and ends its process. */
+  async closeClient(): Promise<void> {
+    const { program } = this.#parts;
+    await program.call(`close of the client of ${this.name}`, program.client.close());
+    this.die();
   }
 
   goOn(): void {
@@ -94,7 +107,7 @@ export class Worker {
   async #handle(job: Job): Promise<string | undefined> {
     const run = this.#begin(job);
     const abort = (): void => {
-      if (this.#running.has(run)) this.#note(`must give up job ${job.offset}`);
+      this.#noteAbort(job, run);
       this.#letGo(run);
       if (job.signal.reason instanceof DOMException) withoutStack(job.signal.reason);
     };
@@ -112,6 +125,20 @@ export class Worker {
     if (ending.type === "give-up") throw withoutStack(new GiveUp("The job can't be done."));
     if (ending.type === "retry") throw withoutStack(new RetryAfter(ending.delayMs));
     return run.hasReturnedResult === true ? run.result?.records[0]?.value : undefined;
+  }
+
+  #noteAbort(job: Job, run: Run): void {
+    const { runs, handle } = this.#parts;
+    const reason: unknown = job.signal.reason;
+    const { isCancelled = false, untilMs = 0 } = heldJobOf(job) ?? {};
+    const isTimeout = reason instanceof DOMException && reason.name === "TimeoutError";
+    if (!isCancelled && !isTimeout) run.wasInterrupted = true;
+    if (!this.#running.has(run)) return;
+    this.#note(`must give up job ${job.offset}: ${String(reason)}`);
+    const isEarly =
+      isLeaseLost(reason) && untilMs >= partsOf(handle.api).calls.parts.clock.now() + 1;
+    // A listener's error would end the process, but an unhandled rejection only ends the run.
+    if (isCancelled || isEarly) void Promise.resolve().then(() => runs.checkRevoked(run));
   }
 
   #begin(job: Job): Run {
@@ -136,6 +163,7 @@ export class Worker {
     const run = { worker: this, queue, record, attempt, grant, ...times };
     runs.begin(run);
     this.#running.add(run);
+    this.#runs.set(job, run);
     scene.tally.reads += 1;
     if (this.#running.size <= this.#concurrency) return run;
     return world.violate("limit", `${this.name} runs more than ${this.#concurrency} jobs`);
@@ -153,6 +181,12 @@ export class Worker {
       const delayMs = random.pick([0, 50, 400]);
       return type === "retry" ? { type, delayMs, dueMs: scene.ledger.wallMs + delayMs } : { type };
     }
+    const { chainRate } = plan;
+    if (chainRate !== undefined && job.key !== undefined && random.chance(chainRate)) {
+      this.#parts.chains.announce(run);
+      await program.pause(random.between(0, 4 * scene.world.plan.link.delayMsMax));
+      return this.#append(job, run, scene.writes.make(this.#parts.handle, [job.key]));
+    }
     if (results !== undefined && random.chance(0.5)) {
       const value = `result${runs.all.indexOf(run)}`;
       scene.writes.expect([value]);
@@ -167,13 +201,26 @@ export class Worker {
       return { type: "return" };
     }
     if (!random.chance(plan.resultRate)) return { type: "return" };
-    run.result = scene.writes.make(program.anyHandle(), anyKeys(program).slice(0, 1));
-    const { answer } = await scene.writes.send(program, run.result, { after: job });
+    return this.#append(
+      job,
+      run,
+      scene.writes.make(program.anyHandle(), anyKeys(program).slice(0, 1)),
+    );
+  }
+
+  async #append(job: Job, run: Run, result: Write): Promise<Ending> {
+    const { scene, program } = this.#parts;
+    run.result = result;
+    const { answer } = await scene.writes.send(program, result, { after: job });
     return { type: answer === undefined ? "throw" : "return" };
   }
 }
 
 class Failure extends Error {}
+
+function isLeaseLost(error: unknown): boolean {
+  return error instanceof ProglogError && error.code === "lease-lost";
+}
 
 function isPlanned(error: unknown): boolean {
   return [Failure, GiveUp, DOMException].some((kind) => error instanceof kind);

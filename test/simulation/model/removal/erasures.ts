@@ -7,7 +7,6 @@ import type { Erasure } from "../../../../src/common/api/cleaning/removal.ts";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 import type { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
 import { mayActAt } from "../call.ts";
-import type { Call } from "../call.ts";
 import type { Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";
 import type { TrueLog, TrueRecord } from "../ledger.ts";
@@ -27,7 +26,6 @@ interface Progress {
 export class Erasures {
   readonly #scene: Scene;
   readonly #traces: DiskResidue;
-  readonly #calls: { readonly handle: Handle; readonly key: string; readonly call: Call }[] = [];
   /** By tombstone. */
   readonly #progress = new Map<TrueRecord, Progress>();
 
@@ -39,7 +37,7 @@ export class Erasures {
   async erase(program: Program, handle: Handle, key: string): Promise<void> {
     const what = `erasure of ${key} through ${String(handle)}`;
     const call = program.begin(what, handle.api.erase(key));
-    this.#calls.push({ handle, key, call });
+    this.#scene.erasures.calls.push({ handle, key, call });
     await call.ended;
     handle.checkError(call);
     if (call.answer === undefined) return;
@@ -181,7 +179,7 @@ export class Erasures {
     if (trace !== undefined) this.#scene.world.violate("erasure", trace);
     for (const tombstone of this.#tombstones()) {
       const { log, key, at } = tombstone;
-      const isAsked = this.#calls.some(
+      const isAsked = this.#scene.erasures.calls.some(
         (each) =>
           each.key === key &&
           (each.handle.mayUse(log) || log.name === eventLogOf(each.handle.name)) &&

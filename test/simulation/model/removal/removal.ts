@@ -23,6 +23,7 @@ export function removal(scene: Scene): Feature {
   if (plan === undefined) return { actions: {} };
   const traces = new DiskResidue();
   const erasures = new Erasures(scene, traces);
+  scene.erasures.erase = async (...asked) => erasures.erase(...asked);
   const tables = new Tables(scene);
   const segments = new Segments(scene);
   const people = new People(scene, plan);
