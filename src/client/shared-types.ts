@@ -72,4 +72,4 @@ export type { QueueWorker, RunningWorker, WorkOptions } from "./core/queues/work
 export type { AtomicPart } from "./core/transactions/atomic/parts.ts";
 export type { Transaction, TransactionWriteOptions } from "./core/transactions/transaction.ts";
 export type { TypedInput, WithData } from "./core/typed/typed-log.ts";
-export type { StandardSchema } from "./core/typed/values.ts";
+export type { StandardSchema } from "./core/typed/validate.ts";

@@ -25,8 +25,8 @@ import { LogLookup } from "./log-lookup.ts";
 import { refuseUnknownOptions } from "./options/known-options.ts";
 import { TypedView } from "./typed/typed-log.ts";
 import type { Kinds, PlainLog } from "./typed/typed-log.ts";
+import type { StandardSchema } from "./typed/validate.ts";
 import { Values } from "./typed/values.ts";
-import type { StandardSchema } from "./typed/values.ts";
 import { refuseUndefined } from "./options/undefined-options.ts";
 import { WeakValues } from "./weak-values.ts";
 
@@ -44,6 +44,13 @@ export interface LogOptions {
 export interface SchemaOptions<Input, Output> extends LogOptions {
   /** Any Standard Schema that validates synchronously. */
   readonly schema: StandardSchema<Input, Output>;
+  /**
+   * What an append stores. By default, that is the schema's output, which must be plain data or
+   * dates, and must read back unchanged. `"output"` also allows instances of classes, and stores
+   * their `toJSON`. `"input"` stores the value as it's given, even the fields that the schema
+   * drops. Reads don't need this option.
+   */
+  readonly store?: "input" | "output" | undefined;
 }
 
 /** Options of `client.log()` for JSON values without validation. */
@@ -132,13 +139,14 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   }
 
   open(name: string, options: OpenOptions): Log | TypedView<unknown, unknown, K> {
-    refuseUnknownOptions(options, ["create", "schema", "json"]);
+    refuseUnknownOptions(options, ["create", "schema", "store", "json"]);
     checkName(name);
-    const { schema, json = false } = options as OpenOptions & { readonly json?: unknown };
+    const { schema, store, json = false } = options as OpenOptions & { readonly json?: unknown };
     if (typeof json !== "boolean") throw invalid("Option json must be true or false.");
     refuseUndefined("log", options);
     const settings = newSettingsOf(options.create);
-    const values = schema !== undefined || json ? new Values(schema) : undefined;
+    const isTyped = schema !== undefined || store !== undefined || json;
+    const values = isTyped ? new Values(schema, store) : undefined;
     let known = this.#open.get(name);
     const isNew = known === undefined;
     if (known === undefined) {

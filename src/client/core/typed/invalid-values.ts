@@ -12,6 +12,7 @@ import { isErasureMarker } from "../keys/markers.ts";
 import type { Markable } from "../keys/markers.ts";
 import type { LogLookup } from "../log-lookup.ts";
 import type { JobRecords } from "../queues/worker.ts";
+import { refuseAsynchronous } from "./values.ts";
 
 /** A record of a typed log. */
 export type WithData<Item, Data> = Item & {
@@ -71,6 +72,7 @@ export function validatorOf(
       return true;
     } catch (error) {
       if (!hasCode(error, "invalid-value")) throw error;
+      await refuseAsynchronous(error);
       await onInvalid(error, record);
       return false;
     }

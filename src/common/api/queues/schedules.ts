@@ -10,7 +10,7 @@
 export interface ScheduleRule {
   /** Five fields, or six with the seconds first, or a name such as `@daily`. */
   readonly cron?: string | undefined;
-  /** A name from the IANA database, such as `Europe/Berlin`; default: UTC. */
+  /** An IANA name such as `Europe/Berlin`, or a fixed offset such as `+03:00`; default: UTC. */
   readonly timeZone?: string | undefined;
   /** The time between two runs. The first run comes this long after the schedule was set. */
   readonly everyMs?: number | undefined;

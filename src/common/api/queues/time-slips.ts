@@ -23,7 +23,8 @@ export function slipInRunAt(atMs: number, nowMs: number): string | undefined {
 
 /** Names of three letters that mean what they say. */
 const plainNames = /^(UTC|UCT|GMT|CET|EET|MET|WET|HST|JST|PRC|ROC|ROK)$/i;
-const zoneRemedy = 'Use the name of a place, such as "America/New_York", or "UTC".';
+const zoneRemedy =
+  'Use the name of a place, such as "America/New_York", or an offset, such as "-05:00".';
 
 /** @throws ProglogError `invalid-request` */
 export function refuseSlipIn(rule: ScheduleRule): void {

@@ -64,8 +64,8 @@ export class Rules {
 
   #checkZone(timeZone: string): void {
     try {
-      // An offset such as +01:00 isn't a zone, and would be wrong for half of the year in many.
-      if (/^[a-z][\w+/-]{0,63}$/i.test(timeZone)) return void this.#offsetAt(timeZone, 0);
+      if (/^([a-z][\w+/-]{0,63}|[+-]\d\d(:?\d\d)?)$/i.test(timeZone))
+        return void this.#offsetAt(timeZone, 0);
     } catch {
       // The error below says the same.
     }
@@ -125,7 +125,7 @@ function zoneHint(timeZone: string): string {
   const end = `/${city.replaceAll(" ", "_").toLowerCase()}`;
   const meant = Intl.supportedValuesOf("timeZone").find((name) => name.toLowerCase().endsWith(end));
   if (meant !== undefined) return `Did you mean "${meant}"?`;
-  return "Use a name from the IANA database, not an offset or an abbreviation.";
+  return 'Use a name from the IANA database, or a fixed offset such as "+03:00".';
 }
 
 type OffsetAt = (atMs: number) => number;

@@ -53,7 +53,7 @@ test("a value in another unit or notation is refused with the right one", async 
   await expect(schedule({ cron: "@every 5m" })).rejects.toThrow("an interval");
   const inZone = async (timeZone: string) => schedule({ cron: "@daily", timeZone });
   await expect(inZone("New York")).rejects.toThrow('Did you mean "America/New_York"?');
-  await expect(inZone("UTC+2")).rejects.toThrow("not an offset or an abbreviation");
+  await expect(inZone("UTC+2")).rejects.toThrow('a fixed offset such as "+03:00"');
 });
 
 test.each<[ScheduleRule, string]>([
@@ -73,7 +73,7 @@ test.each<[ScheduleRule, string]>([
 
 test("ordinary rules are accepted without a warning", async () => {
   const { log, warnings } = await start();
-  for (const timeZone of ["UTC", "GMT", "CET", "Etc/UTC", "Etc/GMT+0", "Europe/London"])
+  for (const timeZone of ["UTC", "GMT", "CET", "Etc/UTC", "Etc/GMT+0", "Europe/London", "-03:30"])
     await log.schedule("s", { cron: "0 3 * * *", timeZone }, "job");
   for (const cron of ["0 0 12 * * ?", "0 0 12 ? * MON", "0 12 ? * MON"])
     await log.schedule("s", { cron }, "job");

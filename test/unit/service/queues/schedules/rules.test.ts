@@ -74,6 +74,17 @@ test("an interval keeps its beat, in both directions", () => {
 });
 
 test.each([
+  ["+03:00", "T03:00"],
+  ["+0545", "T00:15"],
+  ["-00:30", "T06:30"],
+  ["-11", "T17:00"],
+  ["+00:00", "T06:00"],
+])("the fixed offset %s holds all year", (timeZone, time) => {
+  const rule = new Rules().check({ cron: "0 6 1 1,7 *", timeZone }, 0);
+  expect(times(rule, "2026-02-01T00:00Z", 2)).toEqual([`07-01${time}`, `01-01${time}`]);
+});
+
+test.each([
   [{}, "either cron or everyMs"],
   [{ cron: "* * * * *", everyMs: 1000 }, "either cron or everyMs"],
   [{ everyMs: 99 }, "everyMs"],
@@ -87,6 +98,8 @@ test.each([
   [{ cron: "2030-01-01T00:00:00" }, "cron"],
   [{ cron: "0 0 30 2 *" }, "cron matches a date that never occurs"],
   [{ cron: "0 6 * * *", timeZone: "Europe/Berlim" }, "timeZone"],
+  [{ cron: "0 6 * * *", timeZone: "+24:00" }, "timeZone"],
+  [{ cron: "0 6 * * *", timeZone: "+3" }, "timeZone"],
   [{ cron: "0 6 * * *", timeZone: "" }, "timeZone"],
 ])("%j is refused", (rule, words) => {
   expect(() => new Rules().check(rule, Date.UTC(2026, 0))).toThrow(words);
