@@ -19,7 +19,7 @@ import {
 import { unfinishedMax } from "../cleaning/cleaning.ts";
 import { cursorCountMax } from "../cursors/cursors.ts";
 import type { GroupUsage } from "../kafka/group-members.ts";
-import { defaultPagesMax } from "../queues/parking.ts";
+import { blockedMaxOf, defaultPagesMax } from "../queues/parking.ts";
 import type { QueueLimits } from "../queues/parking.ts";
 import { bytesMax as progressBytesMax } from "../queues/progress.ts";
 import { queueLimits } from "../queues/queues.ts";
@@ -81,13 +81,25 @@ export const limitTable: Readonly<Record<string, Row>> = {
     action: "Run fewer workers with a higher concurrency.",
   }),
   "parked-jobs": ({ replica, limits }) => ({
-    used: replica.state.queues.parkedCount,
+    used: replica.state.queues.parkedCount - replica.state.queues.behindCount,
     max: (limits?.queues ?? queueLimits).parkedMax,
     what: "jobs that are delayed, dead or blocked by a retry",
-    users: () => byQueue(replica, "Queues with the most", ({ jobs }) => jobs.parkedCount),
+    users: () => [
+      ...byQueue(replica, "Queues with the most", ({ jobs }) => jobs.deadCount + jobs.timedCount),
+      ...deadShare(replica),
+    ],
     action:
       "Fix what makes jobs fail. Drop dead jobs with proglog queues drop NAME --log LOG --all, " +
-      "and add --delayed to cancel delayed ones instead.",
+      "or set the queue's deadMs to let them expire. Add --delayed to cancel delayed jobs instead.",
+  }),
+  "blocked-jobs": ({ replica, limits }) => ({
+    used: replica.state.queues.behindCount,
+    max: blockedMaxOf(limits?.queues ?? queueLimits),
+    what: "jobs behind a dead job of their key",
+    users: () => byQueue(replica, "Queues with the most", ({ jobs }) => jobs.chains.jobCount),
+    action:
+      "Fix what makes jobs fail, and retry the dead jobs with proglog queues retry NAME " +
+      "--log LOG --all. To continue without them, use drop instead of retry.",
   }),
   "job-pages": ({ replica, limits }) => ({
     used: replica.state.queues.pageCount,
@@ -239,6 +251,13 @@ function byLog<Item extends { readonly log: number }>(
 function byQueue(replica: Replica, title: string, sizeOf: (queue: Queue) => number): string[] {
   const nameOf = ({ log, name }: Queue): string => `${logName(replica, log)}/${name}`;
   return ranking(title, replica.state.queues.all(), { sizeOf, nameOf });
+}
+
+/** Says how many of the parked jobs are dead, because nothing removes those by default. */
+function deadShare(replica: Replica): string[] {
+  const count = replica.state.queues.all().reduce((sum, { jobs }) => sum + jobs.deadCount, 0);
+  const title = `Dead jobs make up ${count} of them, and most are in`;
+  return byQueue(replica, title, ({ jobs }) => jobs.deadCount);
 }
 
 function byGroup({ groups }: GroupUsage, title: string, size: "memberCount" | "bytes"): string[] {

@@ -1,22 +1,34 @@
 /**
- * Counts the jobs that wait behind dead ones in a queue with strict order, and hands them back to
- * their key queues when they are released (docs/internals/queues.md).
+ * The leader's work for strict order: it parks jobs behind dead ones, and hands them back to their
+ * key queues when they are released (docs/internals/queues.md).
  *
- * A key can have a million released jobs, and their records may be in a slow bucket. So they are
- * added in the background, and only released keys wait.
+ * A chain can have a million jobs, and their records may be in a slow bucket. So only one record of
+ * a released chain is read, in the background, and its key queue gets only its next jobs.
  *
- * Invariant: no job of a released key starts before all of its released jobs have been added.
+ * Invariant: a key waits until it has the first job of each of its released chains.
  * Tested in `test/unit/service/queues/strict-order.test.ts`: "a large release keeps its order, and
  * other keys don't wait for it (%j)".
  */
+import { assert } from "../../common/assert.ts";
 import { nextTurn } from "../../common/callbacks.ts";
 import type { Clock } from "../../common/clock.ts";
+import { formatFor } from "../../common/formats.ts";
+import type { DeadJob } from "../../state-machine/queues/job-pages.ts";
 import { pageOf } from "../../state-machine/queues/job-pages.ts";
-import type { Queue } from "../../state-machine/queues/table.ts";
-import { isBlocked } from "../../state-machine/queues/table.ts";
-import type { ParkingParts } from "./parking.ts";
+import { SortedPairs } from "../../state-machine/queues/sorted-pairs.ts";
+import type { BlockedJob, Queue } from "../../state-machine/queues/table.ts";
+import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
+import type { KeyId } from "./job-keys.ts";
+import { noKey } from "./job-keys.ts";
+import type { Parking, ParkingParts } from "./parking.ts";
+import { changeJobsMax } from "./parking.ts";
 import type { KeyedJob, ReadyJobs } from "./ready-jobs.ts";
 import type { Tasks } from "./tasks.ts";
+
+/** Maximum number of records whose keys are read together. */
+const readJobsMax = 256;
+/** The age of the released jobs is taken from this many chains. */
+const sampledChainsMax = 100;
 
 /** The blocked jobs of a queue. */
 export interface Blockage {
@@ -25,108 +37,210 @@ export interface Blockage {
   readonly worst: { readonly offset: number; readonly count: number };
 }
 
-export function blockageOf({ settings, jobs }: Queue): Blockage {
-  let count = 0;
-  let worst = { offset: 0, count: 0 };
-  for (const [offset, behind] of settings.order === "strict" ? jobs.behind : []) {
-    if (!jobs.isDead(offset)) continue;
-    count += behind;
-    if (behind > worst.count) worst = { offset, count: behind };
-  }
-  return { count, worst };
+export function blockedCountOf({ settings, jobs: { chains } }: Queue): number {
+  return settings.order === "strict" ? chains.jobCount - chains.releasedCount : 0;
 }
 
-/** The offsets of the jobs that no longer block those that are parked behind them. */
-export function formerBlockers({ settings, jobs }: Queue): number[] {
-  return [...jobs.behind.keys()].filter(
-    (offset) => settings.order !== "strict" || !jobs.isDead(offset),
-  );
+/** Takes a few milliseconds for a million blocked jobs. */
+export function blockageOf(queue: Queue): Blockage {
+  const { jobs } = queue;
+  const count = blockedCountOf(queue);
+  const offset = (count > 0 ? jobs.chains.worstHead : undefined) ?? 0;
+  const dead = count > 0 ? jobs.parked(offset) : undefined;
+  return { count, worst: { offset, count: dead ? jobs.chains.countBehind(dead) : 0 } };
 }
 
-/** When the first released jobs were parked; Infinity without any. It unpacks one page. */
-export function firstReleasedAtMs(queue: Queue): number {
-  let first = Infinity;
-  for (const offset of formerBlockers(queue))
-    first = Math.min(first, queue.jobs.pagesBehind(offset).next().value ?? Infinity);
-  const released = queue.jobs
-    .parkedIn(first)
-    .filter((job) => job.state === "behind" && !isBlocked(queue, job));
-  return Math.min(...released.map(({ atMs }) => atMs));
+/** About when the oldest released job was parked; Infinity if there is none. */
+export function firstReleasedAtMs({ settings, jobs }: Queue): number {
+  const { chains } = jobs;
+  const firsts =
+    settings.order === "strict"
+      ? chains.released
+          .values()
+          .take(sampledChainsMax)
+          .flatMap((chain) => [jobs.parked(chains.firstOf(chain) ?? 0) ?? []].flat())
+      : jobs
+          .parkedIn(pageOf(jobs.seek(0, { state: "blocked" })))
+          .filter(({ state }) => state === "behind");
+  return Math.min(...Array.from(firsts, ({ atMs }) => atMs));
 }
 
-export interface ReleasesParts extends Pick<ParkingParts, "queue"> {
+export interface BlockedJobsParts extends Pick<ParkingParts, "replica" | "queue" | "change"> {
   readonly clock: Clock;
   readonly tasks: Tasks;
-  readonly readyJobs: Pick<ReadyJobs, "holdHash">;
-  /** Makes a page due. */
-  readonly recheck: (page: number) => void;
+  readonly parking: Pick<Parking, "roomForBlocked">;
+  readonly readyJobs: ReadyJobs;
   readonly readKeys: (offsets: readonly number[], use: (job: KeyedJob) => void) => Promise<void>;
   /** Adds a job to the queue of its tenant or its key. */
   readonly add: (job: KeyedJob) => void;
 }
 
-export class Releases {
-  isClosed = false;
-  readonly #parts: ReleasesParts;
-  /** Each key that waits for its jobs to be added, by its former dead job. */
-  readonly #pending = new Map<number, { readonly hash: number }>();
+/** A released chain whose key is known. A dead job that was retried counts as its chain's first. */
+interface Release extends Pick<KeyedJob, "key" | "tenant"> {
+  readonly chain: number;
+}
 
-  constructor(parts: ReleasesParts) {
+export class BlockedJobs {
+  readonly #parts: BlockedJobsParts;
+  /** The released chains whose keys haven't been read, each with the hash that it holds up. */
+  readonly #unread = new SortedPairs();
+  /** The other released chains, by their first jobs. */
+  readonly #releases = new Map<number, Release>();
+  #isClosed = false;
+
+  constructor(parts: BlockedJobsParts) {
     this.#parts = parts;
+    parts.queue.onRelease = this.#onRelease;
+  }
+
+  close(): void {
+    const { queue } = this.#parts;
+    this.#isClosed = true;
+    if (queue.onRelease === this.#onRelease) queue.onRelease = undefined;
+  }
+
+  /** Finds the chains that were released earlier. Yields the cost of each step, in jobs. */
+  *load(): Generator<number, void> {
+    for (const chain of this.#parts.queue.jobs.chains.released) {
+      this.#release(chain);
+      yield 2;
+    }
+  }
+
+  readonly #onRelease = (job: DeadJob): void => {
+    if (job.hash === noKey) return;
+    this.#release(job.offset);
+    if (job.chain !== undefined) this.#release(job.chain);
+    this.#parts.readyJobs.removeDead(job);
+  };
+
+  /** A repeat does no harm. */
+  #release(chain: number): void {
+    const { queue, readyJobs } = this.#parts;
+    const first = this.#firstOf(chain);
+    const hash = first === undefined ? undefined : queue.jobs.parked(first)?.hash;
+    if (hash === undefined || this.#unread.get(chain) !== undefined) return;
+    this.#unread.add(chain, hash);
+    readyJobs.holdHash(hash, 1);
+  }
+
+  /** Undefined if the chain is blocked or empty. */
+  #firstOf(chain: number): number | undefined {
+    const { jobs } = this.#parts.queue;
+    if (jobs.parked(chain)?.state === "waiting") return chain;
+    return jobs.chains.released.has(chain) ? jobs.chains.firstOf(chain) : undefined;
   }
 
   /**
-   * Call this when a job no longer blocks those behind it. With strict order, this also adds the
-   * job itself, if it's waiting. A repeat does no harm.
+   * Call this when the table has changed a job.
+   *
+   * @param key Its key, if a lease has it.
+   * @returns True if `DueTimes` must leave the job alone. So a dead job with a key never expires.
    */
-  release(offset: number): void {
-    const { queue, readyJobs, recheck } = this.#parts;
-    const { jobs, settings } = queue;
-    if (settings.order !== "strict") {
-      for (const page of jobs.pagesBehind(offset)) recheck(page);
-      return;
+  jobChanged(offset: number, job: ParkedJob | undefined, key: KeyId | undefined): boolean {
+    const { readyJobs } = this.#parts;
+    const release = this.#releases.get(offset);
+    if (release !== undefined) {
+      this.#releases.delete(offset);
+      this.#feed(release);
     }
-    const own = jobs.parked(offset);
-    const hash = own?.state === "waiting" ? own.hash : jobs.hashBehind(offset);
-    if (hash === undefined) return;
-    if (!this.#pending.has(offset)) readyJobs.holdHash(hash, 1);
-    // A new object makes `#addAll` start again, because it may have passed jobs that were blocked.
-    this.#pending.set(offset, { hash });
+    if (job?.state === "waiting") return this.#unread.get(offset) !== undefined;
+    if (job?.state !== "dead" || job.hash === noKey) return job?.state === "behind";
+    const known = key ?? readyJobs.retries.get(offset);
+    if (known !== undefined) readyJobs.addDead({ offset, key: known });
+    return true;
   }
 
-  /** Starts to add the jobs of the keys that wait, unless that is under way. */
+  /** Call this when a trim has skipped jobs. */
+  trimmed(startOffset: number): void {
+    for (const offset of this.#releases.keys())
+      if (offset < startOffset) this.jobChanged(offset, undefined, undefined);
+  }
+
+  /** Adds a chain's first job, and its second, so that the key queue knows what waits. */
+  #feed(release: Release): void {
+    const { queue, add } = this.#parts;
+    const { chain, key, tenant } = release;
+    const first = this.#firstOf(chain);
+    if (first === undefined) return;
+    this.#releases.set(first, release);
+    add({ offset: first, key, tenant });
+    const second = queue.jobs.chains.firstOf(chain, first + 1);
+    if (second !== undefined) add({ offset: second, key, tenant });
+  }
+
+  /** Starts the reads and the changes that are needed, unless they are under way. */
   resume(): void {
-    if (this.#pending.size > 0) this.#parts.tasks.start("release", async () => this.#addAll());
+    const { tasks, readyJobs, parking } = this.#parts;
+    if (this.#unread.lowest !== undefined) tasks.start("release", async () => this.#readReleased());
+    if (readyJobs.unreadDead.size > 0) tasks.start("dead", async () => this.#readDead());
+    if (readyJobs.hasStopped(parking.roomForBlocked))
+      tasks.start("block", async () => this.#block());
   }
 
-  async #addAll(): Promise<void> {
-    const { clock, queue, readyJobs, readKeys, add } = this.#parts;
-    const batch = new Map(this.#pending);
-    const pages = new Set(
-      batch.keys().flatMap((offset) => [pageOf(offset), ...queue.jobs.pagesBehind(offset)]),
+  async #readReleased(): Promise<void> {
+    const { clock, readyJobs, readKeys } = this.#parts;
+    await nextTurn(clock);
+    const chains = this.#unread.firsts({ countMax: readJobsMax });
+    const firsts = chains.map((chain) => this.#firstOf(chain));
+    const offsets = firsts.filter((offset) => offset !== undefined);
+    const found = new Map<number | undefined, KeyedJob>();
+    await readKeys(
+      offsets.sort((one, other) => one - other),
+      (job) => found.set(job.offset, job),
     );
-    // The jobs behind one dead job have the same key, so most of their records needn't be read.
-    const samples = new Map<number, KeyedJob>();
-    for (const page of Float64Array.from(pages).sort()) {
-      // A page takes half a millisecond. More in one turn would delay the jobs of other keys.
-      await nextTurn(clock);
-      if (this.isClosed) return;
-      const unread = new Map<number, number>();
-      for (const { offset, state, after = offset } of queue.jobs.parkedIn(page)) {
-        if (state !== "behind" && state !== "waiting") continue;
-        const sample = samples.get(after);
-        if (sample !== undefined) add({ ...sample, offset });
-        else if (batch.has(after)) unread.set(offset, after);
+    if (this.#isClosed) return;
+    for (const [nth, chain] of chains.entries()) {
+      const job = found.get(firsts[nth]);
+      const first = this.#firstOf(chain);
+      if (job !== undefined) this.#feed({ chain, key: job.key, tenant: job.tenant });
+      else if (first !== undefined) {
+        assert(first !== firsts[nth], "an unfinished job has its record");
+        continue;
       }
-      await readKeys([...unread.keys()], (job) => {
-        samples.set(unread.get(job.offset) ?? NaN, job);
-        add(job);
-      });
+      readyJobs.holdHash(this.#unread.take(chain) ?? noKey, -1);
     }
-    for (const [offset, key] of batch) {
-      if (this.#pending.get(offset) !== key) continue;
-      this.#pending.delete(offset);
-      readyJobs.holdHash(key.hash, -1);
+  }
+
+  async #readDead(): Promise<void> {
+    const { clock, readyJobs, readKeys } = this.#parts;
+    await nextTurn(clock);
+    const offsets = readyJobs.unreadDead.values().take(readJobsMax).toArray();
+    await readKeys(
+      offsets.sort((one, other) => one - other),
+      (job) => {
+        if (readyJobs.unreadDead.has(job.offset)) readyJobs.addDead(job);
+      },
+    );
+  }
+
+  /** Parks the buffered jobs that are behind a dead one. */
+  async #block(): Promise<void> {
+    const { queue, readyJobs, parking, change } = this.#parts;
+    await readyJobs.takeStopped(parking.roomForBlocked, async (stopped) => {
+      const jobs = this.#withChains(stopped);
+      await change({ type: "block", queue: queue.queue, jobs }, jobs.length);
+    });
+  }
+
+  /** Adds further jobs of each released chain that its key's dead job can't take over. */
+  #withChains(stopped: readonly BlockedJob[]): BlockedJob[] {
+    const { replica, queue } = this.#parts;
+    const { jobs } = queue;
+    const all = new Map(stopped);
+    for (const [offset, blocker] of stopped) {
+      const chain = this.#releases.get(offset)?.chain;
+      const dead = chain === undefined ? undefined : jobs.parked(blocker);
+      if (chain === undefined || dead === undefined) continue;
+      if (replica.state.format >= formatFor.keptJobs && jobs.canTakeOver(dead, chain)) continue;
+      let next = jobs.chains.firstOf(chain, offset + 1);
+      for (
+        ;
+        next !== undefined && all.size < changeJobsMax;
+        next = jobs.chains.firstOf(chain, next + 1)
+      )
+        all.set(next, blocker);
     }
+    return [...all];
   }
 }

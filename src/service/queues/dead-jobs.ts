@@ -44,11 +44,14 @@ export async function dropDeadBefore(replica: Replica, trim: LogTrim): Promise<v
     const end = firstHeldBy(queue, replica.nowMs(), startOffset);
     const dead = { state: "dead" } as const;
     const drop = { type: "drop", queue: queue.queue, rewinds: queue.rewound?.count } as const;
+    let offsets: number[] = [];
     for (let from = jobs.seek(forcedOffset, dead); from < end;) {
       const to = Math.min(end, (pageOf(from) + 1) * pageJobs);
-      const offsets = jobs.select({ from, to }, dead, replica.nowMs());
-      if (offsets.length > 0) await replica.change("queues", { ...drop, isDead: true, offsets });
+      offsets.push(...jobs.select({ from, to }, dead, replica.nowMs()));
       from = jobs.seek(to, dead);
+      if (offsets.length === 0 || (offsets.length < pageJobs && from < end)) continue;
+      await replica.change("queues", { ...drop, isDead: true, offsets });
+      offsets = [];
     }
   }
 }

@@ -13,7 +13,7 @@ const chunkLengthMax = 512;
 /** Pairs in the order of their first numbers, and then of their second. A pair may be repeated. */
 export class SortedPairs {
   /** The pairs in order, split into flat arrays of numbers. No chunk is empty. */
-  readonly #chunks: number[][] = [];
+  #chunks: number[][] = [];
 
   get lowest(): Pair | undefined {
     const chunk = this.#chunks[0];
@@ -64,6 +64,58 @@ export class SortedPairs {
     const second = this.get(first);
     if (second !== undefined) this.delete(first, second);
     return second;
+  }
+
+  /** The number of pairs with this first number. */
+  count(first: number): number {
+    let count = 0;
+    for (let nth = this.#chunkOf(first, -Infinity); ; nth += 1) {
+      const chunk = this.#chunks[nth] ?? [];
+      const isWhole = chunk[0] === first && chunk.at(-2) === first;
+      if (isWhole) count += chunk.length / 2;
+      else count += (placeIn(chunk, first, Infinity) - placeIn(chunk, first, -Infinity)) / 2;
+      if (chunk.at(-2) !== first) return count;
+    }
+  }
+
+  /** Visits each distinct first number, with the number of its pairs. */
+  eachFirst(visit: (first: number, count: number) => void): void {
+    let first = NaN;
+    let count = 0;
+    for (const chunk of this.#chunks) {
+      for (let at = 0; at < chunk.length; at += 2, count += 1) {
+        if (chunk[at] === first) continue;
+        if (count > 0) visit(first, count);
+        first = chunk[at] ?? 0;
+        count = 0;
+      }
+    }
+    if (count > 0) visit(first, count);
+  }
+
+  /** Removes the pairs that don't pass a test, which gets them in order. */
+  keep(test: (first: number, second: number) => boolean): void {
+    const kept: number[][] = [];
+    for (const chunk of this.#chunks) {
+      let to = 0;
+      for (let at = 0; at < chunk.length; at += 2) {
+        const first = chunk[at] ?? 0;
+        const second = chunk[at + 1] ?? 0;
+        if (!test(first, second)) continue;
+        chunk[to] = first;
+        chunk[to + 1] = second;
+        to += 2;
+      }
+      if (to > 0) kept.push(to === chunk.length ? chunk : chunk.slice(0, to));
+    }
+    this.#chunks = kept;
+  }
+
+  /** Removes the pairs whose first number is at least `from`. */
+  truncate(from: number): void {
+    const [chunk = []] = this.#chunks.splice(this.#chunkOf(from, -Infinity));
+    const at = placeIn(chunk, from, -Infinity);
+    if (at > 0) this.#chunks.push(chunk.slice(0, at));
   }
 
   /** Returns the first number of each of the lowest pairs, in ascending order. */

@@ -88,6 +88,9 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "idempotency keys": of("state-machine/producers", "keyCountMax"),
 
   "jobs that are": of("service/queues/queues", "parkedMax"),
+  "jobs that dead": [
+    after("service/queues/queues", "parkedMax: ") / after("service/queues/parking", "parkedMax / "),
+  ],
   "jobs that finish": [
     after("service/queues/parking", "defaultPagesMax = ") *
       after("storage/queues/job-page", "pageJobs = "),

@@ -73,7 +73,8 @@ test("each limit counts its use, and names its users", async () => {
     queues: like(/^2 .*and no worker: default\/forgotten \(1\)\.$/),
     "queue-workers": like(/^1 .*: orders\/packers \(1\)/),
     "parked-jobs": like(/^1 .*: orders\/packers \(1\)/),
-    "job-pages": like(/^1 .*: orders\/packers \(1\)/),
+    "blocked-jobs": "0 ",
+    "job-pages": "0 ",
     "progress-bytes": like(/^7 .*: orders\/packers/),
     schedules: like(/^1 .*: orders \(1\)/),
     "schedule-bytes": like(/^(5\d\d) .*: orders \(\1\)/),
@@ -83,6 +84,23 @@ test("each limit counts its use, and names its users", async () => {
     "kafka-member-bytes": like(/^100 .*: "few" \(70\)/),
     "metric-series": like(/^16 .*: orders \(9\) and default \(7\).*retired/),
   });
+});
+
+test("the findings about parked and blocked jobs name the dead ones, and a remedy", async () => {
+  const { client, core } = await start(1);
+  const log = client.log("orders", { create: true });
+  const queue = log.queue("billing", { order: "strict", attempts: 1, from: "earliest" });
+  await log.produceBatch(["a", "b", "c", "d", "a", "a"].map((key) => ({ key, value: "bad" })));
+  const worker = queue.work(() => Promise.reject(new Error("bad")), { onError: () => undefined });
+  await worker.drained();
+  await worker.close();
+  const parts = { replica: core.replica, options: { logsMax: 9, metricsSeriesMax: 99 } };
+  const limits = { queues: { aheadMax: 9, parkedMax: 5 } };
+  const all = limitsOf({ ...parts, limits, groups: undefined, progressBytes: 0 });
+  expect(explainLimits(all).map(({ detail, action }) => `${detail} ${action}`)).toEqual([
+    expect.stringMatching(/"parked-jobs".* 4 of 5 .*Dead jobs make up 4 .*orders\/billing.* drop /),
+    expect.stringMatching(/"blocked-jobs".* 2 of 2 jobs behind a dead .*orders\/billing.* retry /),
+  ]);
 });
 
 test("nobody looks for the users of a limit that is far away", () => {

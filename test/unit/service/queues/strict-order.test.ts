@@ -125,11 +125,11 @@ test("a job that dies and is retried again during its release keeps the order", 
   expect(await drain(world)).toEqual(Array.from({ length: count + 1 }, (_, nth) => `${nth}/1`));
 });
 
-test("beyond half of the table, jobs keep their order but count as waiting", async () => {
+test("beyond the limit of blocked jobs, jobs keep their order but count as waiting", async () => {
   const world = await start(strict);
   world.limit(1000, 6);
   expect(await block(world, "a", "a", "a", "a", "a", "b")).toEqual(["5/1"]);
-  expect(await world.status()).toMatchObject({ dead: 1, blocked: 2, waiting: 2 });
+  expect(await world.status()).toMatchObject({ dead: 1, blocked: 3, waiting: 1 });
   await world.change("run", "dead");
   expect(await drain(world)).toEqual(["0/1", "1/1", "2/1", "3/1", "4/1"]);
 });

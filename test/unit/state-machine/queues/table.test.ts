@@ -298,11 +298,20 @@ test("errors are cut short only beyond 50 000 parked jobs", () => {
   const { table, apply, own } = mixed();
   const jobs = [16, 17].map((offset) => ({ ...job(offset, "dead"), error: "x".repeat(101) }));
   table.parkedCount = 50_000;
+  own().jobs.parkedCount = 10_000;
   apply({ type: "park", queue, jobs });
   expect([16, 17].map((at) => own().jobs.parked(at))).toEqual([
     jobs[0],
     { ...jobs[1], error: "x".repeat(100) },
   ]);
+});
+
+test("a queue with few parked jobs keeps its errors, however many the others have", () => {
+  const { table, apply, own } = mixed();
+  const long = { ...job(16, "dead"), error: "x".repeat(101) };
+  table.parkedCount = 1_000_000;
+  apply({ type: "park", queue, jobs: [long] });
+  expect(own().jobs.parked(16)).toEqual(long);
 });
 
 test("a capture reuses the rows of unchanged queues, and misses no change", () => {
