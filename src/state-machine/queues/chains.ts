@@ -8,6 +8,9 @@
 import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
 import { SortedPairs } from "./sorted-pairs.ts";
 
+/** Up to this many jobs are removed one by one. For more, a pass over all jobs is faster. */
+export const fewJobs = 5000;
+
 export class Chains {
   /** The number of jobs in all chains. */
   jobCount = 0;
@@ -97,26 +100,33 @@ export class Chains {
 
   /** Forgets all jobs from an offset on, in one pass. */
   forgetFrom(from: number): void {
-    this.#dead.keep((_, offset) => offset < from);
+    this.#dead.cut(from);
     for (const [chain, head] of this.#heads) if (head >= from) this.#heads.delete(chain);
-    this.forget((_, offset) => offset >= from);
+    const shortened = new Set<number>();
+    const onCut = (chain: number): void => {
+      if (!this.#released.has(chain)) return;
+      this.releasedCount -= 1;
+      shortened.add(chain);
+    };
+    this.#jobs.cut(from, this.releasedCount > 0 ? onCut : undefined);
+    this.jobCount = this.#jobs.size;
+    for (const chain of shortened)
+      if (this.firstOf(chain) === undefined) this.#released.delete(chain);
   }
 
-  /** Takes jobs out of their chains, in one pass. Those that stay must come first in each chain. */
-  forget(isGone: (chain: number, offset: number) => boolean): void {
-    const emptied: number[] = [];
-    let last = -1;
-    this.#jobs.keep((chain, offset) => {
-      const isFirst = chain !== last;
-      last = chain;
-      if (!isGone(chain, offset)) return true;
-      this.jobCount -= 1;
-      if (this.releasedCount === 0 || !this.#released.has(chain)) return false;
-      this.releasedCount -= 1;
-      if (isFirst) emptied.push(chain);
-      return false;
-    });
-    if (this.releasedCount === 0) this.#released.clear();
-    else for (const chain of emptied) this.#released.delete(chain);
+  /** Takes jobs out of their chains, and visits each. */
+  take(which: "released" | "all", visit: (offset: number) => void): void {
+    const isAll = which === "all" || this.releasedCount === this.jobCount;
+    if (isAll || this.releasedCount > fewJobs) {
+      const fromOf = (chain: number): number => (this.#released.has(chain) ? 0 : Infinity);
+      this.#jobs.cut(isAll ? 0 : fromOf, (_, offset) => visit(offset));
+    } else {
+      for (const chain of this.#released)
+        for (let job = this.#jobs.take(chain); job !== undefined; job = this.#jobs.take(chain))
+          visit(job);
+    }
+    this.jobCount = isAll ? 0 : this.jobCount - this.releasedCount;
+    this.releasedCount = 0;
+    this.#released.clear();
   }
 }

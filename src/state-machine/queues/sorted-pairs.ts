@@ -93,15 +93,29 @@ export class SortedPairs {
     if (count > 0) visit(first, count);
   }
 
-  /** Removes the pairs that don't pass a test, which gets them in order. */
-  keep(test: (first: number, second: number) => boolean): void {
+  /**
+   * Removes the pairs whose second number is at least `from`.
+   *
+   * @param from A function gives that bound for each first number.
+   * @param visit Gets the pairs that are removed, in order.
+   */
+  cut(
+    from: number | ((first: number) => number),
+    visit?: (first: number, second: number) => void,
+  ): void {
     const kept: number[][] = [];
+    let last = NaN;
+    let bound = typeof from === "number" ? from : NaN;
     for (const chunk of this.#chunks) {
       let to = 0;
       for (let at = 0; at < chunk.length; at += 2) {
         const first = chunk[at] ?? 0;
         const second = chunk[at + 1] ?? 0;
-        if (!test(first, second)) continue;
+        if (typeof from !== "number" && first !== last) bound = from((last = first));
+        if (second >= bound) {
+          visit?.(first, second);
+          continue;
+        }
         chunk[to] = first;
         chunk[to + 1] = second;
         to += 2;
@@ -109,6 +123,10 @@ export class SortedPairs {
       if (to > 0) kept.push(to === chunk.length ? chunk : chunk.slice(0, to));
     }
     this.#chunks = kept;
+  }
+
+  get size(): number {
+    return this.#chunks.reduce((size, { length }) => size + length / 2, 0);
   }
 
   /** Removes the pairs whose first number is at least `from`. */

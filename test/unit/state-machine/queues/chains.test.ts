@@ -20,7 +20,7 @@ const dead = (offset: number): ParkedJob => {
 };
 
 function open(format: number, saved = emptyCheckpoint) {
-  const bounds = { startOffset: 0, endOffset: span };
+  const bounds = { startOffset: 0, endOffset: 100_000 };
   const table = new QueueTable(
     saved,
     () => bounds,
@@ -97,6 +97,28 @@ test.for([12, 13])("random changes in format %i, also across checkpoints", (form
   }
   expect(hasTakenOver).toBe(format === 13);
 });
+
+test.for([
+  [0, undefined, 0],
+  [300, undefined, 299],
+  [20_000, undefined, 19_999],
+  [20_000, true, 13_333],
+  [30_000, true, 20_000],
+] as const)(
+  "a rewind of very many blocked and released jobs to %i (skip: %s)",
+  ([from, skip, count]) => {
+    const scene = open(13);
+    const { apply } = scene;
+    apply({ type: "park", queue, jobs: [0, 1, 2, 29_997].map(dead) });
+    const offsets = Array.from({ length: 29_997 }, (_, nth) => nth + 3);
+    apply({ type: "block", queue, jobs: offsets.map((offset) => [offset, offset % 3]) });
+    apply({ type: "drop", queue, isDead: true, offsets: [1] });
+    scene.table.capture();
+    apply({ type: "rewind", queue, from, ...(skip && { skip }) });
+    expect(scene.table.parkedCount).toBe(count);
+    expectIndexes(scene);
+  },
+);
 
 test("a search for the first held job sees a dead job that was retried after an earlier search", () => {
   const { own, apply } = open(13);
