@@ -38,8 +38,9 @@ export class Stage {
     await this.#launch();
   }
 
-  async restart(): Promise<void> {
+  async restart(whileStopped?: () => Promise<void>): Promise<void> {
     await this.leader.terminate();
+    await whileStopped?.();
     await this.#launch();
   }
 
