@@ -6,6 +6,7 @@
  * stopped node, below the start of an empty log. A node that read their records would fail.
  */
 import { join } from "node:path";
+import { crc32 } from "node:zlib";
 
 import { Client } from "../../src/client/client.ts";
 import { pageJobs } from "../../src/state-machine/queues/job-pages.ts";
@@ -21,6 +22,10 @@ const roundCount = 8;
 const round = { jobs: 40_000, bytes: 850, batch: 1000 };
 const logs = { old: "the queue with the dead jobs", other: "another queue" };
 
+function keyOf(nth: number): string {
+  return `key-${nth}`;
+}
+
 async function addDeadJobs({ leader }: Stage, count: number): Promise<void> {
   const store = await LevelDbCheckpointStore.open(join(leader.dataDir, "checkpoint"));
   const saved = await store.load();
@@ -29,8 +34,12 @@ async function addDeadJobs({ leader }: Stage, count: number): Promise<void> {
   const end = deadCount * pageJobs;
   const closed = times(8, () => 0);
   const dead = { state: "dead", atMs: Date.now(), attempts: 1 } as const;
+  // A new job with the same hash would make the leader read the dead job's record.
+  const taken = new Set(times(round.jobs, (nth) => crc32(keyOf(nth)) | 0));
   const jobPages = times(count, (page) => {
-    const [hash, error] = [Math.imul(page + 1, 0x9e3779b1), String(page).padEnd(100, "x")];
+    const drawn = Math.imul(page + 1, 0x9e3779b1);
+    const hash = taken.has(drawn) ? 1 : drawn;
+    const error = String(page).padEnd(100, "x");
     const parked = [{ offset: page * pageJobs, ...dead, hash, error }];
     return { queue: old.queue, page, closed, parked, delayed: [] };
   });
@@ -60,7 +69,7 @@ async function runRound(stage: Stage, name: string): Promise<number> {
   const worker = log.queue("q", { create: false }).work(() => undefined, { concurrency: 200 });
   const value = "x".repeat(round.bytes);
   for (let added = 0; added < round.jobs; added += round.batch)
-    await log.produceBatch(times(round.batch, (at) => ({ key: `key-${added + at}`, value })));
+    await log.produceBatch(times(round.batch, (at) => ({ key: keyOf(added + at), value })));
   await worker.drained();
   await worker.close();
   await stage.http("GET", "/metrics");

@@ -212,6 +212,8 @@ export class BlockedJobs {
         if (readyJobs.unreadDead.has(job.offset)) readyJobs.addDead(job);
       },
     );
+    const isRead = this.#isClosed || !offsets.some((offset) => readyJobs.unreadDead.has(offset));
+    assert(isRead, "a dead job has its record");
   }
 
   /** Parks the buffered jobs that are behind a dead one. */
