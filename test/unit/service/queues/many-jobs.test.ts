@@ -74,6 +74,7 @@ test("the table and the lines keep a retry and its short error in 250 bytes", ()
     isOrdered: true,
     room: { jobs: 0, tenants: 0 },
     isWaiting: yes,
+    isBehind: yes,
     isEarly: yes,
     isFree: yes,
   });
