@@ -10,6 +10,7 @@ import { readValue } from "../../agent/options/option-kinds.ts";
 import { optionTable } from "../../agent/options/option-table.ts";
 import { logSettings, pickSettings, settingNames, spelled } from "../../common/api/log-settings.ts";
 import type { SettingName } from "../../common/api/log-settings.ts";
+import { lessSafeSettings, settingsText } from "../../common/api/safer-settings.ts";
 import { UsageError } from "../../common/usage-error.ts";
 import type { Client } from "../../client/client.ts";
 import type { CallOptions as AdminOptions } from "../../client/core/calls.ts";
@@ -29,6 +30,7 @@ import {
   retentionText,
 } from "./log-lines.ts";
 import { Progress } from "./progress.ts";
+import { jobsToDrop } from "./deletion.ts";
 import { acceptDamage } from "./records/accept-damage.ts";
 import { partitionCounts } from "./kafka/partition-notes.ts";
 import { waitingFor } from "./wait-notices.ts";
@@ -70,9 +72,9 @@ type Action =
   | { readonly type: "create"; readonly name: string; readonly settings: LogSettings }
   | Change;
 
-type Change =
-  | { readonly type: "set"; readonly name: string; readonly settings: LogSettings }
-  | { readonly type: "delete"; readonly name: string };
+type Change = { readonly name: string; readonly force: boolean } & (
+  { readonly type: "set"; readonly settings: LogSettings } | { readonly type: "delete" }
+);
 
 export const logsCommand: ProglogCommand = {
   usage: "logs [action] [name]",
@@ -96,7 +98,7 @@ export const logsCommand: ProglogCommand = {
       .option("dry-run", { boolean: true, describe: "accept-damage: only list the lost records" })
       .option("force", {
         boolean: true,
-        describe: "accept-damage: even records that may not be lost",
+        describe: "set, delete: even if records or jobs are lost; accept-damage: even if in doubt",
       })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
@@ -121,20 +123,22 @@ function actionOf(split: SplitArguments): Action {
   if (prefix !== undefined && type !== "list")
     throw new UsageError("Only logs list takes --prefix.");
   const [dryRun, force] = [isOn(split, "dry-run"), isOn(split, "force")];
-  if ((dryRun || force) && type !== "accept-damage") {
-    throw new UsageError("Only logs accept-damage takes --dry-run and --force.");
-  }
+  if (dryRun && type !== "accept-damage")
+    throw new UsageError("Only logs accept-damage takes --dry-run.");
+  if (force && !["set", "delete", "accept-damage"].includes(type))
+    throw new UsageError("Only logs set, delete and accept-damage take --force.");
   if (type === "list") {
     if (name === undefined) return { type, prefix };
     throw new UsageError("logs list takes --prefix, not a name.");
   }
   if (typeof name !== "string") throw new UsageError(`logs ${type} needs the name of a log.`);
   if (type === "accept-damage") return { type, name, dryRun, force };
+  if (type === "delete") return { type, name, force };
   if (type !== "create" && type !== "set") return { type, name };
   if (type === "set" && !hasSettings) {
     throw new UsageError("logs set needs a setting, such as --retention-ms, --keys or --compact.");
   }
-  return { type, name, settings };
+  return { type, name, settings, force };
 }
 
 /** The limits take the same values as the retention of a node. */
@@ -183,6 +187,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
         log,
         what,
         partitions = 1,
+        note,
       } = await (action.type === "create"
         ? create(action.name, action.settings, session)
         : change(action, client, limits));
@@ -190,6 +195,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       if (partitions > 1 && what !== "kept") {
         context.complain(`This covers all ${partitions} partitions of the topic ${log.name}.`);
       }
+      if (note !== undefined) context.complain(note);
       if (what === "kept") {
         const why = action.type === "create" ? "exists" : "has these settings";
         context.complain(`Nothing changed: the log ${log.name} already ${why}.`);
@@ -244,6 +250,8 @@ interface Changed {
   readonly what: "created" | "changed" | "kept" | "deleted";
   /** The number of partitions of the log's topic. */
   readonly partitions?: number | undefined;
+  /** What the change means for jobs or programs. */
+  readonly note?: string | undefined;
 }
 
 /** @throws ProglogError `unsafe-change` if the log exists, and differs in a given setting. */
@@ -270,15 +278,26 @@ async function change(action: Change, client: Client, limits: AdminOptions): Pro
   const known = named(logs, name);
   const partitions = partitionCounts(logs).get(name);
   if (type === "delete") {
+    const queues = (await client.allQueues(limits)).filter(({ log }) => topicOf(log) === name);
+    const note = jobsToDrop(queues, action);
     await client.deleteLog(name, limits);
-    return { log: known, what: "deleted", partitions };
+    return { log: known, what: "deleted", partitions, note };
   }
-  const log = await client.createLog(name, { ...action.settings, ...limits });
-  const isSame = settingsText(log) === settingsText(known);
-  return { log, what: isSame ? "kept" : "changed", partitions };
+  const force = action.force || undefined;
+  const log = await client.createLog(name, { ...action.settings, ...limits, force });
+  const isSame = comparableSettings(log) === comparableSettings(known);
+  return { log, what: isSame ? "kept" : "changed", partitions, note: refusalNote(known, log) };
+}
+
+function refusalNote(before: LogDescription, stored: LogDescription): string | undefined {
+  const declared = { compact: false, ...before };
+  const names = lessSafeSettings(logSettings, { stored, declared });
+  if (names.length === 0) return undefined;
+  const options = settingsText(names, declared);
+  return `A program that still has ${options} in its option create will be refused.`;
 }
 
 /** All settings, with their defaults, in a form that can be compared. */
-function settingsText(log: LogDescription): string {
+function comparableSettings(log: LogDescription): string {
   return JSON.stringify([retentionText(log), log.keys === true, removalRows(log), localText(log)]);
 }

@@ -148,6 +148,7 @@ export class ClientBase<K extends Kinds, Named extends Log<K>> extends Log<K> {
 
   /**
    * Creates a log. If the log already exists, changes the settings that are given in the options.
+   * A change that would delete records now needs `force: true`.
    *
    * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change`, `outcome-unknown`, or
    *   the last error if no attempt succeeds within `timeoutMs`; the signal's reason if aborted.

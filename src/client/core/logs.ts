@@ -34,8 +34,8 @@ import { WeakValues } from "./weak-values.ts";
 export interface LogOptions {
   /**
    * Creates the log on first use if it doesn't exist, which needs `admin` permission. Pass true, or
-   * the settings for the new log. An existing log keeps its settings, and `onWarning` is called if
-   * they differ.
+   * the settings for the new log. An existing log keeps its settings. If those delete records
+   * sooner, its calls are refused. For other differences, `onWarning` is called.
    */
   readonly create?: boolean | WithDurations<LogSettings> | undefined;
 }
@@ -65,7 +65,10 @@ export type OpenOptions = Partial<SchemaOptions<unknown, unknown> & JsonOptions>
  * Options of `client.createLog()`. If `retentionBytes` or `retentionMs` is left out, a new log
  * takes that setting from the leader's options. Without `keys`, a new log has no key index.
  */
-export interface CreateLogOptions extends WithDurations<LogSettings>, CallOptions {}
+export interface CreateLogOptions extends WithDurations<LogSettings>, CallOptions {
+  /** True: an existing log gets the settings even if they delete records that it has now. */
+  readonly force?: boolean | undefined;
+}
 
 /** Options of `client.logs()`. */
 export interface ListLogsOptions extends CallOptions {
@@ -200,11 +203,15 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   }
 
   async create(name: string, options: CreateLogOptions): Promise<LogDescription> {
-    return new LogLookup(name, this.#calls).change(options, settingNames, async (limits) => {
+    const names = [...settingNames, "force"];
+    return new LogLookup(name, this.#calls).change(options, names, async (limits) => {
       checkName(name);
+      const { force } = options;
+      if (force !== undefined && typeof force !== "boolean")
+        throw invalid("Option force must be true or false.");
       const settings = settingsOf(options);
       const note = this.beginChange();
-      const { log } = await this.#calls.ask("putLog", { log: name, settings }, limits);
+      const { log } = await this.#calls.ask("putLog", { log: name, settings, force }, limits);
       note({ name, id: log.id });
       return log;
     });

@@ -116,6 +116,14 @@ export interface LogsPage {
   readonly hasMore: boolean;
 }
 
+/** What to do if the log exists. */
+export interface PutLogOptions {
+  /** True: it keeps its settings. */
+  readonly ifNew?: boolean | undefined;
+  /** True: it gets the settings even if they delete records that it has now. */
+  readonly force?: boolean | undefined;
+}
+
 /** A log that was created or changed. */
 export interface PutLog {
   readonly log: LogDescription;

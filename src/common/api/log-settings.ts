@@ -3,27 +3,28 @@
  * table, so it can't lose one. `LogSettings` says what each one means.
  */
 import type { LogSettings } from "./log-description.ts";
+import type { SaferRow } from "./safer-settings.ts";
 
 export type SettingName = keyof LogSettings;
 
 /** Settings that have a value. */
 export type GivenSettings = { readonly [Name in SettingName]?: NonNullable<LogSettings[Name]> };
 
-interface SettingRow {
+interface SettingRow extends SaferRow {
   /** A limit of 0 is no limit, whereas a duration of 0 is a value like any other. */
   readonly kind: "switch" | "sizeLimit" | "ageLimit" | "duration";
 }
 
 /** Add rows at the end: nodes of different releases compare texts in this order (`stampOf`). */
 export const logSettings = {
-  retentionBytes: { kind: "sizeLimit" },
-  retentionMs: { kind: "ageLimit" },
+  retentionBytes: { kind: "sizeLimit", isLimit: true, safer: "higher" },
+  retentionMs: { kind: "ageLimit", isLimit: true, safer: "higher" },
   keys: { kind: "switch" },
-  compact: { kind: "switch" },
-  compactAfterMs: { kind: "duration" },
-  tombstoneMs: { kind: "duration" },
-  localBytes: { kind: "sizeLimit" },
-  localMs: { kind: "ageLimit" },
+  compact: { kind: "switch", safer: [true, false] },
+  compactAfterMs: { kind: "duration", safer: "higher" },
+  tombstoneMs: { kind: "duration", safer: "higher" },
+  localBytes: { kind: "sizeLimit", isLimit: true },
+  localMs: { kind: "ageLimit", isLimit: true },
 } as const satisfies Record<SettingName, SettingRow>;
 
 type NamesWith<Row> = {

@@ -17,6 +17,24 @@ export interface Settings {
   readonly values: Readonly<Partial<Record<string, Value>>>;
 }
 
+/** Asks for a risky option, which is off at first. */
+export function OptIn({ name, title }: { readonly name: string; readonly title: string }): VNode {
+  return (
+    <label>
+      {title}
+      <select name={name}>
+        <option value="no">no</option>
+        <option value="yes">yes</option>
+      </select>
+    </label>
+  );
+}
+
+/** The answer to an `OptIn`, as the field of a request. */
+export function optInOf(form: HTMLFormElement, name: string): true | undefined {
+  return fieldOf(form, name) === "yes" || undefined;
+}
+
 /** A control for each setting. */
 export function SettingFields({ fields, values }: Settings): VNode {
   return (

@@ -76,7 +76,7 @@ function queueField(row: QueueSettingRow & Named): Field {
     return { name, title, choices: row.kind === "choice" ? Object.entries(row.choices) : offOrOn };
   const { range } = row;
   const units = kind === "duration" && { units: timeUnits };
-  return { name, title, range, hasNoLimit: kind === "limit", ...units };
+  return { name, title, range, hasNoLimit: kind === "count" && row.isLimit === true, ...units };
 }
 
 /** The settings of a queue that its form has, the numbers first. */

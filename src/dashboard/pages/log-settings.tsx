@@ -4,16 +4,27 @@
  */
 import type { VNode } from "preact";
 
+import { topicOf } from "../../common/api/log-description.ts";
 import type { LogDescription } from "../../common/api/log-description.ts";
 import { numberSettings, pickSettings, switchSettings } from "../../common/api/log-settings.ts";
+import { unfinishedJobsText } from "../../common/api/unfinished-jobs.ts";
+import type { UnfinishedJobs } from "../../common/api/unfinished-jobs.ts";
 import { atMost } from "../../common/api/record-count.ts";
 import { removalDefaults } from "../../common/api/cleaning/removal.ts";
 import { Action, useRefusal } from "../components/actions.tsx";
 import { Card, Facts, LoadStatus } from "../components/basics.tsx";
 import { localFacts } from "../bucket/bucket.tsx";
-import { changesIn, NameField, nameIn, SettingFields } from "../components/setting-fields.tsx";
+import {
+  changesIn,
+  NameField,
+  nameIn,
+  OptIn,
+  optInOf,
+  SettingFields,
+} from "../components/setting-fields.tsx";
 import { go, linkTo, pathOf } from "../data/address.ts";
 import { count, counted, size } from "../data/format.ts";
+import { usePoll } from "../data/poll.ts";
 import { visible } from "../data/record-text.ts";
 import { request, requestChange, requestCreation, unsent } from "../data/requests.ts";
 import { sumOf } from "../data/samples.ts";
@@ -107,8 +118,10 @@ function Change({ log, partitions, refusal }: OfTopic): VNode {
   const values = { ...switchesOff, ...zeros, ...removalDefaults, ...pickSettings(log) };
   const settings = { fields: logFields, values };
   const submit = async (form: HTMLFormElement): Promise<string> => {
-    const body = JSON.stringify(changesIn(form, settings));
-    if (body === "{}") return "Nothing was changed.";
+    const changes = changesIn(form, settings);
+    if (Object.keys(changes).length === 0) return "Nothing was changed.";
+    const force = optInOf(form, "force");
+    const body = JSON.stringify({ ...changes, force });
     // A PUT can't name the log's id, and would create a deleted log again. This read fails instead.
     await request(pathOf(["logs", name, "cursors"], { logId: id })).catch(unsent);
     await requestChange(pathOf(["logs", name]), { method: "PUT", body });
@@ -124,6 +137,7 @@ function Change({ log, partitions, refusal }: OfTopic): VNode {
         but the newest record of each key. Records beyond the local retention stay only in the
         bucket, if there is one.
       </p>
+      <OptIn name="force" title="Force the change, even if it deletes records now" />
     </>
   );
   return (
@@ -147,12 +161,15 @@ function Delete({ log: { name, id }, partitions, refusal }: OfTopic): VNode {
     return `Deleted the ${noun} ${name}.`;
   };
   const body = (
-    <p>
-      This deletes {all}
-      {atMost(partitions)}
-      {counted(records, "record")}, and the {noun}'s cursors, queues and schedules. You can't undo
-      it.
-    </p>
+    <>
+      <p>
+        This deletes {all}
+        {atMost(partitions)}
+        {counted(records, "record")}, and the {noun}'s cursors, queues and schedules. You can't undo
+        it.
+      </p>
+      <DroppedJobs topic={name} />
+    </>
   );
   return (
     <Action
@@ -164,4 +181,12 @@ function Delete({ log: { name, id }, partitions, refusal }: OfTopic): VNode {
       Delete the {noun}
     </Action>
   );
+}
+
+function DroppedJobs({ topic }: { readonly topic: string }): VNode | null {
+  const polled = usePoll(topic, async (round) => round.list<UnfinishedJobs>(["queues"]));
+  if (polled.value === undefined) return <LoadStatus of={polled} what="the queues" />;
+  const jobs = unfinishedJobsText(polled.value.filter(({ log }) => topicOf(log) === topic));
+  if (jobs === undefined) return null;
+  return <p class="notice warn">This drops the unfinished jobs of its queues: {jobs}.</p>;
 }

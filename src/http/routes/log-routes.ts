@@ -73,15 +73,17 @@ const put = jsonRoute({
       ...removalSettingSchemas,
       ...localSettingSchemas,
       ifNew: { type: "boolean", description: "Leave the settings of an existing log as they are" },
-    } as const satisfies Record<SettingName | "ifNew", unknown>,
+      force: { type: "boolean", description: "Allow a change that deletes records now" },
+    } as const satisfies Record<SettingName | "ifNew" | "force", unknown>,
   },
   responses: {
     200: { description: "Changed, or the same as before", content: json(schema("Log")) },
     201: { description: "Created", content: json(schema("Log")) },
   },
   problems: [...changeProblems, "unsafe-change", "record-too-large", "unsupported-media-type"],
-  async answer(exchange, { ticket, ifNew, ...settings }, name = "") {
-    const { log, isNew } = await exchange.call("putLog", { log: name, settings, ifNew, ticket });
+  async answer(exchange, { ticket, ifNew, force, ...settings }, name = "") {
+    const request = { log: name, settings, ifNew, force, ticket };
+    const { log, isNew } = await exchange.call("putLog", request);
     return [isNew ? 201 : 200, log];
   },
 });

@@ -13,17 +13,19 @@ const skewMs = 500;
 
 /**
  * @param from It has passed `checkStart`.
- * @throws ProglogError `invalid-request`; the errors of a read.
+ * @throws ProglogError `invalid-request`, `offset-trimmed`; the errors of a read.
  */
 export async function firstJobOf(
   log: Pick<LogService, "bounds" | "list">,
   from: QueueStart,
   nowMs: number,
 ): Promise<number> {
-  const { endOffset } = log.bounds();
+  const { startOffset, endOffset } = log.bounds();
   if (from === "earliest") return 0;
   if (from === "latest") return endOffset;
   if (typeof from === "number") {
+    // 0, `-n` and a time only set a limit, so they stop at the oldest record.
+    if (from > 0 && from < startOffset) throw trimmed(from, startOffset);
     if (from <= endOffset) return from < 0 ? Math.max(0, endOffset + from) : from;
     throw new ProglogError("invalid-request", 'The "from" offset is beyond the end of the log.');
   }
@@ -37,4 +39,11 @@ export async function firstJobOf(
     .list({ from: start, limit: 1, bytesMax: 1, consistency: "local" })
     .catch(notApplied);
   return page.records[0]?.offset ?? page.next;
+}
+
+function trimmed(from: number, startOffset: number): ProglogError {
+  const what = `A queue can't start at offset ${from}, because the log starts at ${startOffset}.`;
+  const detail = `${what} To start at the oldest record, use "earliest".`;
+  const fields = { startOffset };
+  return new ProglogError("offset-trimmed", detail, { fields, outcome: "not_applied" });
 }

@@ -62,7 +62,7 @@ for (const [disks, smallCount] of [
       await fill(cluster);
       await proglog(cluster, `backup --all ${join(cluster.directory, "backup")}`);
       expect(await step(cluster, "logs")).toContain("orders");
-      await step(cluster, "logs set NAME --retention-bytes SIZE");
+      await step(cluster, "logs set NAME --retention-bytes SIZE --force");
       await until("an append", async () => (await append(cluster)) === undefined || undefined);
       await cluster.untilLevel();
     });

@@ -75,7 +75,7 @@ const data: Record<string, Data> = {
     count: 300,
     bytes: 100,
     async change(name, model) {
-      await writer.createLog(name, { compact: true });
+      await writer.createLog(name, { compact: true, force: true });
       await writer.log(name).compact();
       await writer.createLog(name, { compact: false });
       return newestOf(model).sort((one, other) => one.offset - other.offset);

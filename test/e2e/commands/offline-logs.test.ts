@@ -171,7 +171,7 @@ describe.each<[string, string, (path: string) => void]>([
 
 test("an inspection finds no fault in a log whose records were all trimmed", async () => {
   await withNode(dataDir, async (httpAddr) => {
-    const changed = await ask(httpAddr, "PUT /logs/late", { retentionMs: 1000 });
+    const changed = await ask(httpAddr, "PUT /logs/late", { retentionMs: 1000, force: true });
     expect(changed).toMatchObject({ status: 200, retentionMs: 1000 });
     const late = async () => ask(httpAddr, "GET /logs/late");
     await expect.poll(late, { timeout: 20_000 }).toMatchObject({ startOffset: 1 });

@@ -291,6 +291,6 @@ test("a strict queue shows which job blocks which, and is rewound", async () => 
   await field("from").selectOption("time");
   await field("time").fill("2020-01-01T00:00");
   await submit();
-  await stage.shows("#result", /^Rewound the queue q/);
+  await stage.shows("#result", /^Rewound the queue q to offset \d+, and skipped \d+ jobs?\./);
   expect(await queue.status()).toMatchObject({ waiting: 3, dead: 0, blocked: 0 });
 });

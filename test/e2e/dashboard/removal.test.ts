@@ -46,6 +46,7 @@ test("a log is compacted, and its pages cross the holes in both directions", asy
   await stage.press(stage.button("Change the settings"));
   await page.getByLabel("Compaction", { exact: true }).selectOption("on");
   await page.getByLabel("Tombstone retention", { exact: true }).fill("2");
+  await page.getByLabel("Force the change").selectOption("yes");
   await page.locator("dialog [type=submit]").press("Enter");
   await stage.shows("#settings", /Compaction\s+on[^]*Tombstone retention\s+2 days/);
   await stage.press(stage.link("Compact and erase"));

@@ -20,7 +20,7 @@ async function rush(parts: UserParts, rest: RestUser, client: Client): Promise<v
   const call = (method: string, below: string, body?: object) => async () =>
     rest.send({ method, path: `/logs/rush${below}` }, { body });
   const features = { keys: values.chance(0.8), compact: values.chance(0.4), tombstoneMs: 1 };
-  await call("PUT", "", { ...features, retentionMs: 0, retentionBytes: 0 })();
+  await call("PUT", "", { ...features, retentionMs: 0, retentionBytes: 0, force: true })();
   const each = values.several(200, () => ({ key: `k${values.integer(1, 20)}` }));
   const messages = each.map(() => "r".repeat(values.pick([0, values.integer(1, 10_000)])));
   const limits = values.some(0.3, { only: "newest", activeMax: 2, startsMax: 4, deadMs: 1 });

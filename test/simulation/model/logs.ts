@@ -85,7 +85,7 @@ class Keeper {
   async create(program: Program, name: string, settings: LogSettings): Promise<boolean> {
     const { ledger, world } = this.#scene;
     const what = `creation of ${name} ${JSON.stringify(settings)}`;
-    const call = program.begin(what, program.client.createLog(name, settings));
+    const call = program.begin(what, program.client.createLog(name, { ...settings, force: true }));
     // An earlier try may have changed a log that was deleted during the call.
     const mayBeFor = (log: TrueLog): boolean =>
       log.name === name &&

@@ -56,6 +56,8 @@ export class Settings<Subject extends Settable> {
       const before: Values | undefined = subject.settings[nth - 1];
       for (const [name, value] of Object.entries(after)) {
         if (before === undefined || before[name] === value) continue;
+        // A worker's option gives a queue its first log of results.
+        if (name === "results" && before[name] == null) continue;
         const valueOf = ({ values }: Setting<Subject>): unknown => (values as Values)[name];
         const causes = calls.filter((each) => valueOf(each) === value && mayActAt(each.call, at));
         const change = `${name} of ${String(subject)} became ${JSON.stringify(value)}`;

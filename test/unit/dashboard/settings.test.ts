@@ -23,7 +23,7 @@ test.each<[Record<string, string>, unknown]>([
   expect(changedSettings(fields, before, (name) => typed[name] ?? "")).toEqual(wanted);
 });
 
-test("every setting of a queue has a field, except those with their own buttons", () => {
-  const names = [...queueFields.map(({ name }) => name), "paused", "events"];
+test("every setting of a queue has a field, except the pause and the names of logs", () => {
+  const names = [...queueFields.map(({ name }) => name), "paused", "events", "results"];
   expect(names.sort()).toEqual(Object.keys({ ...queueDefaults, ...optionalQueueDefaults }).sort());
 });

@@ -21,7 +21,7 @@ async function leaseOfNewJob(made: BucketCluster, text: string): Promise<string>
 
 test.each([0, 1])("an old lease finishes no job after a restore and %d restarts", async (count) => {
   const source = await startSource();
-  await source.client.log(place.log).queue(place.name).status();
+  await source.client.log(place.log).queue(place.name, { create: true }).status();
   const untilMs = await source.mark();
   const old = await leaseOfNewJob(source, "lost");
   await source.mark();

@@ -195,7 +195,7 @@ test("an offloaded log shows its local part, and lost objects are reported", asy
   expect(text).toContain(`proglog_per_log_bytes{log="orders"} ${used}\n`);
   expect(readingOf(core, undefined, undefined).recordBytes).toBeLessThan(bytes / 2);
 
-  await cluster.client().createLog("orders", { compact: true });
+  await cluster.client().createLog("orders", { compact: true, force: true });
   expect(await findingsOf(cluster)).toEqual(["warning local-limit-ignored -"]);
   await cluster.client().createLog("orders", { compact: false });
   store.lose(store.keys("").find((key) => key.includes("/segments/")) ?? "");

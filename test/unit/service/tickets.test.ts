@@ -136,7 +136,7 @@ test("many clients create and change one queue at once", async () => {
 
 test("a change goes on through an election", async () => {
   const cluster = await startCluster();
-  const queue = cluster.client().queue("senders");
+  const queue = cluster.client().queue("senders", { create: true });
   await queue.pause();
   const old = present(cluster.leader(), "there is a leader");
   old.pause();

@@ -18,7 +18,7 @@ async function start(options: QueueOptions = {}, seed = 1) {
   onTestFinished(async () => cluster.close());
   const client = cluster.client();
   const log = client.log("jobs", { create: true });
-  const queue = log.queue("q", options);
+  const queue = log.queue("q", { create: true, ...options });
   await queue.status();
   const errors: unknown[] = [];
   const onError = (error: unknown): void => void errors.push(error);
@@ -391,7 +391,7 @@ describe("a worker", () => {
     const unknown = { code: "unknown-queue" };
     await expect(worker.closed).rejects.toMatchObject(unknown);
     await expect(log.queue("q", { create: false }).status()).rejects.toMatchObject(unknown);
-    await log.queue("q").status();
+    await log.queue("q", { create: true }).status();
     await expect(queue.work(never, { onError }).closed).rejects.toMatchObject(unknown);
     expect(errors).toMatchObject([unknown, unknown]);
   });
@@ -405,7 +405,8 @@ test("after a worker has found its log deleted, the client finds the new log", a
   const ending = queue.work(never, { onError }).closed.catch((error: unknown) => error);
   await cluster.advance(1000);
   expect(await ending).toMatchObject({ code: "unknown-log" });
-  expect(await client.log("jobs").queue("q").status()).toMatchObject({ waiting: 1 });
+  const created = client.log("jobs").queue("q", { create: true });
+  expect(await created.status()).toMatchObject({ waiting: 1 });
 });
 
 test("wrong options are refused, and change nothing", async () => {

@@ -43,7 +43,7 @@ function valueOf(split: SplitArguments, flag: string, row: QueueSettingRow): unk
 export function settingLines(queue: QueueSettings): string[][] {
   return flagged(queueSettingRows(...leading, "only")).map(({ name, kind, flag, isLimit }) => {
     const value = queue[name];
-    if ((isLimit ?? kind === "limit") && value === 0) return [flag.name, "no limit"];
+    if (isLimit && value === 0) return [flag.name, "no limit"];
     if (kind === "duration") return [flag.name, formatDuration(Number(value))];
     if (kind === "switch") return [flag.name, value === true ? "yes" : "no"];
     return [flag.name, String(value ?? "off")];

@@ -1,8 +1,7 @@
 /**
  * `proglog queues job` and `queues history`: what has happened to one job.
  *
- * The cluster doesn't know which log has a queue's results. So a result is found through the job's
- * last event, or in the log that the user names.
+ * A result is found through the job's last event, or in the log that the user names.
  */
 import type { ConsumedRecord } from "../../../client/grpc/record.ts";
 import { isTooNew } from "../../../common/api/queues/attempt-times.ts";

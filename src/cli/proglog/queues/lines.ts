@@ -61,7 +61,9 @@ export function statusLines(queue: QueueStatus): string[] {
     ["paused", queue.paused ? "yes" : "no"],
     ["jobs", jobStates.map((state) => `${queue[state]} ${state}`).join(", ")],
     ...(queue.blocked === undefined ? [] : [["blocked", blockedText(queue)]]),
-    ...(queue.rewoundAtMs === undefined ? [] : [["rewound", timestampText(queue.rewoundAtMs)]]),
+    ...(queue.rewoundAtMs === undefined
+      ? []
+      : [["rewound", `${timestampText(queue.rewoundAtMs)}, to offset ${queue.rewoundTo}`]]),
     ...(queue.erased === undefined ? [] : [["erased", `${queue.erased} of the skipped jobs`]]),
     ...(queue.counting ? [["counts", "not final; some delayed jobs still count as waiting"]] : []),
     ["oldest", ageOf(queue)],

@@ -6,9 +6,12 @@
 import type { Argv, Options } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.ts";
+import type { From } from "../../../client/core/options/read-options.ts";
 import type { ClientLog } from "../../../client/grpc/client-log.ts";
 import type { QueueStatus } from "../../../common/api/queues/queues.ts";
 import { queueRanges } from "../../../common/api/queues/queues.ts";
+import { queueSettings } from "../../../common/api/queues/settings.ts";
+import { lessSafeSettings, settingsText } from "../../../common/api/safer-settings.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { counted } from "../../../service/explain/types.ts";
 import type { SplitArguments } from "../../proglog-node/node-flags.ts";
@@ -25,6 +28,7 @@ import {
   textOf,
   textsOf,
 } from "../flags.ts";
+import { jobsToDrop } from "../deletion.ts";
 import { showHistory, showJob } from "./job-details.ts";
 import type { Print } from "./job-details.ts";
 import { notePartition, noteQueues } from "../kafka/partition-notes.ts";
@@ -51,6 +55,13 @@ const jobFlags = {
   limit: { ...textFlag, describe: "How many to list; default all, or 100 for finished" },
 } as const;
 
+const riskFlags = {
+  skip: { boolean: true, describe: "rewind: skip earlier jobs that are waiting or active" },
+  force: { boolean: true, describe: "delete: even if the queue has unfinished jobs" },
+} as const;
+
+const allFlags = { ...settingFlags, ...jobFlags, ...riskFlags, ...workFlags };
+
 const anyCount = { min: 0, max: Number.MAX_SAFE_INTEGER };
 const listedStates = ["waiting", "active", "delayed", "blocked", "dead"] as const;
 
@@ -59,10 +70,10 @@ const actions = {
   list: ["all", "limit"],
   show: [],
   set: Object.keys(settingFlags),
-  delete: [],
+  delete: ["force"],
   pause: [],
   resume: [],
-  rewind: ["from"],
+  rewind: ["from", "skip"],
   work: Object.keys(workFlags),
   job: ["wait", "key", "results"],
   history: ["key"],
@@ -126,7 +137,7 @@ export const queuesCommand: ProglogCommand = {
 /** All flags of actions. If the word is an action, the help shows only its own. */
 function flagsFor(word: string | undefined): Record<string, Options> {
   const taken = Object.entries<readonly string[]>(actions).find(([action]) => action === word)?.[1];
-  const flags = Object.entries({ ...settingFlags, ...jobFlags, ...workFlags });
+  const flags = Object.entries(allFlags);
   return Object.fromEntries(
     flags.map(([name, flag]) => [name, { ...flag, hidden: taken?.includes(name) === false }]),
   );
@@ -143,9 +154,7 @@ function planOf(split: SplitArguments) {
     );
   }
   const taken: readonly string[] = actions[action];
-  const stray = Object.keys({ ...settingFlags, ...jobFlags, ...workFlags }).find(
-    (one) => one in split && !taken.includes(one),
-  );
+  const stray = Object.keys(allFlags).find((one) => one in split && !taken.includes(one));
   if (stray !== undefined) throw new UsageError(`queues ${action} doesn't take --${stray}.`);
   if ((action === "list") !== (name === undefined)) {
     const taken = action === "list" ? `no name. ${logAdvice}` : "a queue's name.";
@@ -179,7 +188,8 @@ function planOf(split: SplitArguments) {
     waitMs: durationOf(split, "wait", queueRanges.delayMs),
     before: integerOf(split, "before", anyCount),
     limit: integerOf(split, "limit", anyCount),
-    results: textOf(split, "results"),
+    skip: "skip" in split ? isOn(split, "skip") : undefined,
+    force: isOn(split, "force"),
     state:
       listedStates.find((state) => state === action) ??
       choiceOf(split, "state", [...listedStates, "any"]) ??
@@ -243,7 +253,7 @@ async function printQueues(queues: readonly QueueStatus[], print: Print): Promis
 }
 
 async function run(plan: Plan, session: Session, print: Print): Promise<void> {
-  const { client, logName, timeoutMs, stopping: signal, context } = session;
+  const { client, logName, timeoutMs, stopping: signal } = session;
   const { action, name, settings } = plan;
   const from = plan.from?.(1, session.clock.wallNow())[0];
   const limits = { timeoutMs, signal };
@@ -259,22 +269,40 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
     return print(JSON.stringify(before), statusLines(before));
   }
   if ((action === "job" || action === "history") && before !== undefined) {
-    const asked = { ...plan, queue: before, job: plan.job ?? { key: plan.selection.key ?? "" } };
+    const job = plan.job ?? { key: plan.selection.key ?? "" };
+    const asked = { ...plan, queue: before, job, results: settings.results ?? undefined };
     return (action === "job" ? showJob : showHistory)(asked, session, print);
   }
+  if (action === "set" || action === "pause" || action === "resume")
+    return set({ ...plan, before, from }, session, print);
+  const queue = log.queue(name, { create: false });
   if (action === "rewind" && from !== undefined) {
-    const after = await log.queue(name, { create: false }).rewind(from, limits);
-    return print(JSON.stringify(after), [`rewound ${name}`, ...statusLines(after)]);
+    const after = await queue.rewind(from, { ...limits, skip: plan.skip });
+    const skipped = `skipped ${counted(after.skipped, "job")}`;
+    const line = `rewound ${name} to offset ${after.rewoundTo}, and ${skipped}`;
+    return print(JSON.stringify(after), [line, ...statusLines(after)]);
   }
-  const queue = log.queue(name, { ...settings, from, create: action === "set" });
-  if (action === "delete") {
+  if (action === "delete" && before !== undefined) {
+    const dropped = jobsToDrop([before], plan);
     await queue.delete(limits);
-    return print(JSON.stringify({ deleted: name }), [`deleted ${name}`]);
+    await print(JSON.stringify({ deleted: name }), [`deleted ${name}`]);
+    if (dropped !== undefined) session.context.complain(dropped);
+    return;
   }
-  if (action === "finished") return listFinished(plan, queue, session, print);
-  if (actions[action].length > 0 && action !== "set") return runOnJobs(plan, queue, session, print);
+  return (action === "finished" ? listFinished : runOnJobs)(plan, queue, session, print);
+}
+
+interface Change extends Pick<Plan, "action" | "name" | "settings"> {
+  readonly before: QueueStatus | undefined;
+  readonly from: From | undefined;
+}
+
+async function set(change: Change, session: Session, print: Print): Promise<void> {
+  const { client, logName, timeoutMs, stopping: signal, context } = session;
+  const { action, name, settings, before, from } = change;
+  const options = { ...settings, results: undefined, from, create: action === "set" };
   const wanted = action === "set" ? settings : { paused: action === "pause" };
-  const after = await queue.set(wanted, limits);
+  const after = await client.log(logName).queue(name, options).set(wanted, { timeoutMs, signal });
   if (before === undefined || (before.provisional === true && from !== undefined)) {
     const json = JSON.stringify({ ...after, created: true });
     return print(json, [`created ${name}`, ...statusLines(after)]);
@@ -282,12 +310,16 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   await print(JSON.stringify(after), statusLines(after));
   if (from !== undefined)
     context.complain(`--from is ignored, because ${name} exists. Use queues rewind.`);
-  if (
-    Object.entries(wanted).every(
-      ([setting, value]) => (Reflect.get(before, setting) ?? null) === value,
-    )
-  ) {
+  const isSame = ([setting, value]: [string, unknown]): boolean =>
+    (Reflect.get(before, setting) ?? null) === value;
+  if (Object.entries(wanted).every(isSame))
     context.complain(`Nothing changed: ${name} already has these settings.`);
+  const lessSafe = lessSafeSettings(queueSettings, { stored: after, declared: before });
+  if (lessSafe.length > 0) {
+    const options = settingsText(lessSafe, before);
+    context.complain(
+      `A worker that still has the option ${options} will be refused when it starts.`,
+    );
   }
 }
 

@@ -152,8 +152,11 @@ export class Sender<Call extends AppendCall> implements AppendTransport {
     // Leaving a connection with batches in flight would make their outcome unknown.
     const isOutdated = this.#sent.size === 0 && this.#connection?.isOutdated === true;
     if (isOutdated || this.#clusterId !== choice.id) this.#drop();
-    if (this.#connection === undefined || !choice.mayCall()) void this.#connect();
-    const connection = choice.mayCall() ? this.#connection : undefined;
+    const { log } = this.#parts;
+    if (log.mayBeRefused && this.#sent.size > 0 && this.#connection !== undefined) return;
+    if (this.#connection === undefined || !choice.mayCall() || log.mayBeRefused)
+      void this.#connect();
+    const connection = choice.mayCall() && !log.mayBeRefused ? this.#connection : undefined;
     while (connection?.isReady === true && this.#connection === connection && !this.#hasSeries) {
       const batches = this.#batches.next();
       const [first] = batches;

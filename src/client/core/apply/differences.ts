@@ -3,14 +3,17 @@
  * dangerous. Nothing here asks the cluster.
  */
 import type { LogDescription, LogSettings } from "../../../common/api/log-description.ts";
+import { logSettings } from "../../../common/api/log-settings.ts";
 import {
   deadJobsHoldMs,
   optionalQueueDefaults,
   queueDefaults,
 } from "../../../common/api/queues/settings.ts";
 import type { QueueStatus } from "../../../common/api/queues/queues.ts";
+import { unfinishedJobsText } from "../../../common/api/unfinished-jobs.ts";
 import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
 import type { Schedule } from "../../../common/api/queues/schedules.ts";
+import { lessSafeSettings } from "../../../common/api/safer-settings.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { defaultLogName } from "../log-lookup.ts";
 import type { WantedQueue } from "./read-spec.ts";
@@ -31,10 +34,13 @@ export const logDefaults = {
   localMs: 0,
 };
 
-/** What `prune` gives a queue whose description omits the setting. An operator's pause stays. */
+/**
+ * What `prune` gives a queue whose description omits the setting. An operator's pause stays, and so
+ * does the log of results, which programs set.
+ */
 const prunedDefaults: WantedQueue = Object.fromEntries(
   Object.entries({ ...queueDefaults, ...optionalQueueDefaults }).filter(
-    ([name]) => name !== "paused",
+    ([name]) => name !== "paused" && name !== "results",
   ),
 );
 
@@ -51,14 +57,12 @@ export function logDifference(
 
 function dangerOf(old: LogSettings, wanted: LogSettings): string | undefined {
   const next = { ...old, ...wanted };
-  const limitOf = (value = 0): number => (value === 0 ? Infinity : value);
-  const limits = ["retentionMs", "retentionBytes"] as const;
-  if (limits.some((name) => limitOf(next[name]) < limitOf(old[name])))
+  const lessSafe = lessSafeSettings(logSettings, { stored: next, declared: old });
+  if (lessSafe.some((name) => name.startsWith("retention")))
     return "A shorter retention can delete records.";
-  if (next.compact !== true) return undefined;
-  if (old.compact !== true) return "Compaction deletes all but the newest record of each key.";
-  const times = ["compactAfterMs", "tombstoneMs"] as const;
-  const isSooner = times.some((name) => Number(next[name]) < Number(old[name]));
+  if (lessSafe.includes("compact"))
+    return "Compaction deletes all but the newest record of each key.";
+  const isSooner = next.compact === true && lessSafe.length > 0;
   return isSooner ? "Compaction will delete records sooner." : undefined;
 }
 
@@ -104,11 +108,9 @@ export function queueDeletion(old: QueueStatus): Difference {
   const own = Object.entries(old).filter(
     ([name, value]) => name in prunedDefaults && value !== Reflect.get(prunedDefaults, name),
   );
-  const counts = (["waiting", "active", "delayed", "blocked", "dead"] as const)
-    .filter((state) => (old[state] ?? 0) > 0)
-    .map((state) => `${old[state]} ${state}`);
-  const danger = `Deleting the queue drops its jobs: ${counts.join(", ")}.`;
-  return { ...deletionOf(own), ...(counts.length > 0 && { danger }) };
+  const jobs = unfinishedJobsText([old]);
+  const danger = `Deleting the queue drops its jobs: ${jobs}.`;
+  return { ...deletionOf(own), ...(jobs !== undefined && { danger }) };
 }
 
 /** Describes a schedule's deletion. `fields` has the fields of its rule. */

@@ -6,7 +6,7 @@ import type { Plan } from "../../plan.ts";
 export interface QueuePlan {
   readonly names: readonly string[];
   /** Those of a new queue. */
-  readonly settings: Omit<QueueSettings, "paused">;
+  readonly settings: Omit<QueueSettings, "paused" | "results">;
   /** Whether operators change the order of a queue. */
   readonly reorders: boolean;
   /** Share of the appends of jobs that have a delay. */

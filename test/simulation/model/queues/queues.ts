@@ -4,6 +4,11 @@
  * get done.
  */
 import type { QueueSettings } from "../../../../src/common/api/queues/queues.ts";
+import {
+  optionalQueueDefaults,
+  queueSettings,
+} from "../../../../src/common/api/queues/settings.ts";
+import { lessSafeSettings } from "../../../../src/common/api/safer-settings.ts";
 import type { Feature, Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";
 import type { Program } from "../program.ts";
@@ -429,8 +434,10 @@ class Office {
   /** A worker refuses to start if its options are stricter than the queue's settings. */
   #asStored(program: Program, { log, name, settings }: TrueQueue): QueueRef {
     const handle = program.handle(log.name);
-    const { attempts, order } = settings.at(-1) ?? this.#plan.settings;
-    const options = { ...this.#plan.settings, attempts, order, from: "earliest" } as const;
+    const stored = { ...optionalQueueDefaults, ...settings.at(-1) };
+    const names = lessSafeSettings(queueSettings, { stored, declared: this.#plan.settings });
+    const omitted = Object.fromEntries(names.map((setting) => [setting, undefined]));
+    const options = { ...this.#plan.settings, ...omitted, from: "earliest" } as const;
     return { handle, queue: handle.api.queue(name, options) };
   }
 
@@ -460,6 +467,9 @@ class Office {
     const { ledger, world } = this.#scene;
     if (queue.settings.at(-1)?.paused === true)
       await this.#change(program, place, { paused: false });
+    // The worker that finishes the jobs has no log of results.
+    if (typeof queue.settings.at(-1)?.results === "string")
+      await this.#change(program, place, { results: null });
     const { activeMax = 0, startsMax = 0, leaseMs = Infinity } = queue.settings.at(-1) ?? {};
     // The call, the leader's confirmation there and back, the answer, and the report.
     const tripMs = 5 * world.plan.link.delayMsMax;

@@ -168,7 +168,8 @@ export class Erasures {
 
   async #hurry(program: Program, log: TrueLog): Promise<void> {
     const values = { tombstoneMs: 100 };
-    const call = program.begin(`change of ${log.name}`, program.client.createLog(log.name, values));
+    const changing = program.client.createLog(log.name, { ...values, force: true });
+    const call = program.begin(`change of ${log.name}`, changing);
     this.#scene.logSettings.calls.push({ values, call, mayBeFor: (each) => each === log });
     await call.ended;
   }

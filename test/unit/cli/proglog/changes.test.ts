@@ -17,6 +17,9 @@ const members = [
 ];
 
 const notes: Record<string, string[]> = {
+  "logs set orders --compact": [
+    "A program that still has compact: false in its option create will be refused.",
+  ],
   "members remove b2": ["Removing n2 (b2) at b:1. It joined at T3, and is running."],
   "members remove n2": ["Removing n2 (c3) at c:1. It joined before T1, and is down."],
   "members remove n4": ["Removing n4 (n1) at d:1. It joined at an unknown time, and is running."],
@@ -40,6 +43,7 @@ function clientNoting(calls: Call[]): object {
       ...settings,
     })),
     cursors: async () => Promise.resolve([{ name: "x", offset: 1 }]),
+    allQueues: async () => Promise.resolve([]),
     deleteLog: note("deleteLog"),
     setCursor: note("setCursor", (name: string, offset: number) => ({ name, offset })),
     deleteCursor: note("deleteCursor"),

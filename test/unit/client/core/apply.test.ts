@@ -109,7 +109,7 @@ describe.each(clientKinds)("a client (%s)", (kind) => {
     await apply({ retentionMs: 0, queues: { late: { from: "latest" } } });
     await apply({ queues: { q: {} } }, { force: true });
     expect(await client.log(log).queues()).toMatchObject([{ waiting: 0 }, { waiting: 1 }]);
-    await client.log(log).queue("seen").status();
+    await client.log(log).queue("seen", { create: true }).status();
     await expect(apply({ queues: { seen: { attempts: 2 } } })).rejects.toThrow("force");
   });
 

@@ -88,7 +88,7 @@ describe.each([
   });
 });
 
-test("a call warns if it creates a queue as a side effect, and add() refuses a third argument", async () => {
+test("no call creates a queue as a side effect, and add() refuses a third argument", async () => {
   const warnings: string[] = [];
   const client = (await simulated()).cluster.client({ onWarning: (text) => warnings.push(text) });
   const added = client.queue("added");
@@ -96,15 +96,10 @@ test("a call warns if it creates a queue as a side effect, and add() refuses a t
   await client.queue("added").status();
   await client.queue("meant", { create: true }).pause();
   await client.queue("set").set({ attempts: 2 });
-  expect(warnings).toEqual([]);
-  await client.queue("seen").status();
-  await client.queue("paused").pause();
+  await expect(client.queue("seen").status()).rejects.toThrow(/no such queue.*queue "seen"/);
+  await expect(client.queue("paused").pause()).rejects.toThrow(/no such queue.*queue "paused"/);
   await expect(Reflect.apply(added.add, added, ["name", {}, { delay: 5 }])).rejects.toThrow(
     "call add(data, options)",
   );
-  expect(warnings).toEqual(
-    [/create: false.*queue "seen"/, /create: false.*queue "paused"/].map((text) =>
-      expect.stringMatching(text),
-    ),
-  );
+  expect(warnings).toEqual([]);
 });

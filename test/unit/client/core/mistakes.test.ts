@@ -15,7 +15,7 @@ afterAll(async () => cluster.close());
 async function withDelayedJobs(name: string) {
   const log = cluster.client().log(name, { create: true });
   for (const key of ["ann", "bob"]) await log.produce("remind", { key, delayMs: 3_600_000 });
-  return log.queue("senders");
+  return log.queue("senders", { create: true });
 }
 
 test.each(["cancel", "runNow", "dropDead", "retryDead"] as const)(

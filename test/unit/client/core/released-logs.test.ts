@@ -53,7 +53,7 @@ describe.each(["grpc", "http"])("over %s", (kind) => {
     };
     const unused = await Promise.all([1, 2, 3, 4, 5, 6].map(use));
     const kept = [await use("jobs"), await use("busy")];
-    const queue = client.log(`${kind}-jobs`).queue("q");
+    const queue = client.log(`${kind}-jobs`).queue("q", { create: true });
     client.log(`${kind}-later`, { create: true });
     const pending = client.log(`${kind}-busy`).produce("b");
     await useOthers(client);

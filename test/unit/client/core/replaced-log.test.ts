@@ -114,7 +114,7 @@ beforeAll(async () => {
     await append(log, "saved");
   }
   for (const kind of kinds) await node.client.log("grown").setCursor(`slow-${kind}`, 0);
-  await node.client.log("jobs").queue("q").status();
+  await node.client.log("jobs").queue("q", { create: true }).status();
   await node.close();
   await cp(live, copy, { recursive: true });
 

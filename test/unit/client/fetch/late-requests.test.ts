@@ -36,7 +36,7 @@ async function start() {
   const name = `log-${(logCount += 1)}`;
   const log = client.log(name, { create: true });
   for (const value of ["a", "b", "c"]) await log.produce(value);
-  const queue = log.queue("q");
+  const queue = log.queue("q", { create: true });
   await queue.status();
   return { client, name, log, queue };
 }
@@ -73,7 +73,7 @@ test("a resumption that changes nothing still keeps a late pause out", async () 
 test("a late change is made if only other things have changed", async () => {
   const { client, name, log, queue } = await start();
   const arrive = await heldUp(async (late) => late.log(name).queue("q").pause());
-  await log.queue("other").resume();
+  await log.queue("other", { create: true }).resume();
   await client.createLog(name, { retentionMs: 60_000 });
   expect(await arrive()).toBe("made");
   expect(await queue.status()).toMatchObject({ paused: true });
@@ -92,13 +92,13 @@ test("a late creation doesn't bring back a deleted log, queue or cursor", async 
   const arrivals = [
     await heldUp(async (late) => late.createLog(`${name}-a`)),
     await heldUp(async (late) => late.log(`${name}-a`, { create: true }).consume().next()),
-    await heldUp(async (late) => late.log(name).queue("new").status()),
+    await heldUp(async (late) => late.log(name).queue("new", { create: true }).status()),
     await heldUp(async (late) => late.log(name).setCursor("c", 1)),
     await heldUp(async (late) => late.log(name).consume({ cursor: "c" }).next()),
   ];
   await client.createLog(`${name}-a`);
   await client.deleteLog(`${name}-a`);
-  await log.queue("new").status();
+  await log.queue("new", { create: true }).status();
   await log.queue("new").delete();
   await log.setCursor("c", 0);
   await log.deleteCursor("c");

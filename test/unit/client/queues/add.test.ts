@@ -104,7 +104,7 @@ test("flush waits for the rest of a batch that has a taken id", async () => {
 });
 
 test("a hundred racing calls make one job, through elections", async () => {
-  const { cluster, log, queue } = await keyed({}, 3);
+  const { cluster, log, queue } = await keyed({ create: true }, 3);
   await queue.status();
   const queues = Array.from({ length: 10 }, () => cluster.client().log("keyed").queue("q"));
   for (let round = 0; round < 2; round += 1) {
@@ -130,7 +130,7 @@ test.each([
   [{ unique: "waiting", key: "b" }, "Option unique can't be both"],
   [{ jobId: "a" }, "There is no option jobId"],
 ])("a batch with %j adds nothing, and names the job", async (wrong, text) => {
-  const { log, queue } = await keyed();
+  const { log, queue } = await keyed({ create: true });
   await queue.status();
   await expect(
     queue.addBatch([

@@ -9,7 +9,7 @@ export async function start(options: QueueOptions = {}, nodes = 1) {
   onTestFinished(async () => cluster.close());
   const client = cluster.client();
   const log = client.log("jobs", { create: true });
-  const queue = log.queue("q", options);
+  const queue = log.queue("q", { create: true, ...options });
   await queue.status();
   const until = async (name: "done" | "dead", count: number): Promise<void> =>
     cluster.until(async () => (await queue.status())[name] === count);

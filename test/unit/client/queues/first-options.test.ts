@@ -1,4 +1,4 @@
-/** A queue that was only looked at takes the first options that it gets. */
+/** A queue that was created without options takes the first options that it gets. */
 import { expect, test } from "vitest";
 
 import { start } from "./cluster.ts";
@@ -7,7 +7,10 @@ test("latest is where the log ended when somebody first looked", async () => {
   const { cluster, log } = await start();
   await log.produce("old");
   await log.produce("old and delayed", { delayMs: 500 });
-  expect(await log.queue("late").status()).toMatchObject({ provisional: true, delayed: 1 });
+  expect(await log.queue("late", { create: true }).status()).toMatchObject({
+    provisional: true,
+    delayed: 1,
+  });
   await log.produce("new");
   const seen: string[] = [];
   const queue = cluster.client().log("jobs").queue("late", { from: "latest", attempts: 2 });
@@ -34,7 +37,7 @@ test.each(["options", "worker", "set"])("after %s, options change nothing", asyn
 
 test("of a look and two sets of options at once, one set counts as a whole", async () => {
   const { log } = await start();
-  const all = [{}, { attempts: 2 }, { backoffMs: 7 }];
+  const all = [{ create: true }, { attempts: 2 }, { backoffMs: 7 }];
   await Promise.all(all.map(async (options) => log.queue("raced", options).status()));
   const { attempts, backoffMs } = await log.queue("raced").status();
   expect(["2 1000", "5 7"]).toContain(`${attempts} ${backoffMs}`);

@@ -38,7 +38,7 @@ test("a call that waits hears that retention has skipped its job", async () => {
   await log.produceBatch(["first"]);
   const waiting = queue.job(0, { waitMs: Infinity });
   for (const text of "abc") await log.produce(text.repeat(500_000));
-  await client.createLog("jobs", { retentionBytes: 1 });
+  await client.createLog("jobs", { retentionBytes: 1, force: true });
   expect(await waiting).toMatchObject({ outcome: "skipped" });
 });
 

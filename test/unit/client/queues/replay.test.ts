@@ -19,7 +19,7 @@ test("a new or rewound queue starts where a consumer with the same from does", a
   for (const [nth, from] of starts.entries()) {
     const waiting = counts[nth];
     expect(await log.queue(`q${nth}`, { from, create: true }).status()).toMatchObject({ waiting });
-    expect(await queue.rewind(from)).toMatchObject({ waiting });
+    expect(await queue.rewind(from, { skip: true })).toMatchObject({ waiting });
   }
   const from = new Date(third).toISOString() as never;
   await client.apply({ logs: { jobs: { queues: { applied: { from, order: "strict" } } } } });
@@ -97,7 +97,7 @@ test("drained() ignores delayed, dead and blocked jobs, and rejects after a clos
 test("a strict worker refuses a queue in which jobs could overtake a dead one", async () => {
   const { log } = await start({ order: "key" });
   const worker = log.queue("q", { order: "strict" }).work(() => fail("ran"), { onError: String });
-  await expect(worker.ready).rejects.toThrow('Call set({ order: "strict" }) first');
+  await expect(worker.ready).rejects.toThrow('Call set({ order: "strict" }) or');
 });
 
 test("a handler that awaits close() finishes its job, and is warned", async () => {

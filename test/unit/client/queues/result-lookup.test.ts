@@ -29,7 +29,7 @@ test("a result outlasts the record of its job", async () => {
   await log.erase("ada");
   await cluster.until(async () => (await log.read(1)).key === undefined);
   expect(await textOf(1)).toBe("b");
-  await client.createLog("reports", { retentionMs: 1000 });
+  await client.createLog("reports", { retentionMs: 1000, force: true });
   await cluster.advance(120_000);
   await expect(textOf(3)).rejects.toMatchObject({ code: "offset-trimmed" });
   expect([await textOf(1), await textOf(2)]).toEqual(["b", "c"]);

@@ -218,7 +218,7 @@ test.each([{ retentionMs: 1000 }, { compact: true, tombstoneMs: 1000 }])(
     };
     const fn = async (tx: Transaction) => {
       const last = await tx.last(log, key);
-      await client.createLog("a", settings);
+      await client.createLog("a", { ...settings, force: true });
       await cluster.until(isGone, { timeoutMs: 200_000 });
       tx.produce(client, last ? "stale" : "none");
     };

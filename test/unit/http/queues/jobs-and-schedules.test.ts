@@ -308,7 +308,7 @@ describe.each([
   test("needs write for changes, and the log for every call", async () => {
     const name = await newLog("other");
     const writer = clientOf(tokenOf("write")).log(name);
-    await Promise.all([writer.produce("a"), writer.queue("q").status()]);
+    await Promise.all([writer.produce("a"), writer.queue("q", { create: true }).status()]);
     const codesOf = async (token: string): Promise<unknown[]> => {
       const log = clientOf(token).log(name);
       const queue = log.queue("q");

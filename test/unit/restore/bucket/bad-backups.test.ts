@@ -74,7 +74,7 @@ describe("a bad segment that every base names", () => {
     await source.fill(12);
     await source.nextBase();
     const [key = ""] = source.keys("segments/");
-    await source.client.createLog("orders", { compact: true });
+    await source.client.createLog("orders", { compact: true, force: true });
     await source.client.log("orders").compact();
     await source.mark();
     await source.mark();

@@ -176,11 +176,12 @@ test("changes of logs keep their settings, ids, answers and errors", async () =>
       log,
       isNew,
     });
-    expect(logs.put.mock.lastCall).toEqual(["orders", settings, undefined]);
+    expect(logs.put.mock.lastCall).toMatchObject(["orders", settings, { ifNew: undefined }]);
   }
   logs.put.mockResolvedValueOnce({ log, isNew: false });
-  await calls.call(at.rpcAddr, "putLog", { log: "orders", settings, ifNew: true }, relayed);
-  expect(logs.put.mock.lastCall).toEqual(["orders", settings, true]);
+  const options = { ifNew: true, force: true };
+  await calls.call(at.rpcAddr, "putLog", { log: "orders", settings, ...options }, relayed);
+  expect(logs.put.mock.lastCall).toMatchObject(["orders", settings, options]);
   logs.delete.mockRejectedValueOnce(new ProglogError("unknown-log", "It has another id."));
   await expect(
     calls.call(at.rpcAddr, "deleteLog", { log: "orders", logId: 7 }, relayed),

@@ -41,7 +41,7 @@ test("an erasure that waits for a member is reported, and its jobs aren't lost o
   const log = client.log("users");
   await log.produce("unrelated");
   await log.produce("secret", { key: "ann" });
-  await log.queue("mails").status();
+  await log.queue("mails", { create: true }).status();
   const [down = expect.unreachable()] = cluster.followers();
   await down.stop();
   await log.erase("ann");

@@ -80,7 +80,7 @@ export async function start(
     call,
     id,
     filesOf,
-    set: async (changed: LogSettings) => call("putLog", { log, settings: changed }),
+    set: async (changed: LogSettings) => call("putLog", { log, settings: changed, force: true }),
     describe: async () => call("findLog", { log }),
     async add(...records: (string | NewContent)[]) {
       const contents = records.map((one) => (typeof one === "string" ? recordOf(one) : one));

@@ -6,7 +6,7 @@ import { recordWith } from "../../../support/kafka-batches.ts";
 import { RecordNode } from "../../kafka/records/record-node.ts";
 
 async function compact(node: RecordNode): Promise<void> {
-  await node.run(node.core.logs.put("t", { compact: true }));
+  await node.run(node.core.logs.put("t", { compact: true }, { force: true }));
   const done = await node.run(node.core.cleaning.compact({ log: "t", waitMs: 30_000 }));
   expect(done.isDone).toBe(true);
 }

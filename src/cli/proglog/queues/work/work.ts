@@ -22,7 +22,7 @@ import type { SharedOutputs } from "./shared-output.ts";
 export const workFlags = {
   concurrency: { ...textFlag, describe: "work: jobs to run concurrently; default 1" },
   "job-timeout": { ...textFlag, describe: "work: timeout per attempt, such as 10m" },
-  results: { ...textFlag, describe: "job, work: the log that stores results" },
+  results: { ...textFlag, describe: "set, job, work: the log that stores results" },
   grace: { ...textFlag, describe: "work: graceful shutdown timeout; default 30s" },
   "until-drained": { boolean: true, describe: "work: exit when no job is waiting or active" },
 } as const;

@@ -31,7 +31,8 @@ async function run(line: string): Promise<Ended> {
 
 async function json(line: string): Promise<unknown> {
   const { code, complaints, printed } = await run(`${line} --json`);
-  expect({ code, complaints }).toEqual({ code: exitCodes.done, complaints: [] });
+  const others = complaints.filter((one) => !one.endsWith("will be refused when it starts."));
+  expect({ code, others }).toEqual({ code: exitCodes.done, others: [] });
   return JSON.parse(printed);
 }
 
@@ -394,4 +395,44 @@ test("blocked jobs are shown with their dead job, explained, dropped and rewound
   expect(await json("queues rewind q --from 2000-01-01")).toMatchObject({ waiting: 3, dead: 0 });
   expect(await json("queues set r --from 2000-01-01")).toMatchObject({ waiting: 3 });
   expect((await run("queues rewind q")).code).toBe(exitCodes.usage);
+});
+
+test.for(["queues delete s --log mails", "logs delete mails"])(
+  "%s needs --force for unfinished jobs, and counts them",
+  async (line) => {
+    await run("logs create mails");
+    await run("queues set s --log mails");
+    await run("produce --log mails a b");
+    await run("produce --log mails --delay 5d c");
+    const jobs = "the unfinished jobs of the queue s: 2 waiting, 1 delayed.";
+    const refused = await run(line);
+    expect(refused.code).toBe(exitCodes.couldNot);
+    expect(refused.complaints.join()).toContain(`${jobs} If that is intended, add --force`);
+    expect((await run(`${line} --force`)).complaints).toEqual([`This has dropped ${jobs}`]);
+    expect(await json("queues")).toMatchObject([{ name: "q" }]);
+  },
+);
+
+test("a rewind says where the queue starts, and how many jobs it has skipped", async () => {
+  await run("produce a b c");
+  const rewind = async (flags: string) =>
+    (await run(`queues rewind q --from ${flags}`)).printed.split("\n")[0];
+  expect(await rewind("2")).toBe("rewound q to offset 2, and skipped 0 jobs");
+  expect(await rewind("2 --skip")).toBe("rewound q to offset 2, and skipped 2 jobs");
+  expect(await rewind("latest")).toBe("rewound q to offset 3, and skipped 1 job");
+});
+
+test("set says which programs will be refused, and needs --force to delete records", async () => {
+  expect((await run("queues set q --attempts 8")).complaints).toEqual([
+    "A worker that still has the option attempts: 5 will be refused when it starts.",
+  ]);
+  expect(await json("queues set q --results out")).toMatchObject({ results: "out" });
+  expect(await json("queues set q --no-results")).toMatchObject({ results: null });
+  await run("logs create mails --retention-ms 1d");
+  await run("produce --log mails a");
+  await cluster.advance(5000);
+  expect((await run("logs set mails --retention-ms 2s")).complaints.join()).toContain("--force");
+  expect((await run("logs set mails --retention-ms 2s --force")).complaints).toEqual([
+    "A program that still has retentionMs: 86400000 in its option create will be refused.",
+  ]);
 });

@@ -94,7 +94,7 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await client.read(end)).toMatchObject({ timestampMs });
     const read = await all(node.client.log(names.b).consume());
     expect(read.map(({ value }) => value.toString("latin1"))).toEqual(["text", '"json"', "\xff"]);
-    expect(await b.queue("q").job(2)).toMatchObject({ state: "delayed" });
+    expect(await b.queue("q", { create: true }).job(2)).toMatchObject({ state: "delayed" });
   });
 
   test("a failed condition leaves the logs and the job as they were", async () => {
