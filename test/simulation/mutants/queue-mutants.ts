@@ -152,6 +152,15 @@ export const jobMutants: readonly Mutant[] = [
     replace: "void wantsOldest;",
   },
   {
+    name: "job-priority-ends-with-old-dead-jobs",
+    rule: "R-L5",
+    why: "pages that have only dead jobs switch priorities off",
+    file: "src/service/queues/parking.ts",
+    find: "Math.min(pageCount, queue.jobs.pageCount * size)",
+    replace: "(pageCount + replica.state.queues.all().filter(({ jobs }) => jobs.deadCount).length)",
+    needs: ({ model }) => model?.queues?.oldDeadCount !== undefined,
+  },
+  {
     name: "job-result-in-its-own-commit",
     rule: "R-L6",
     why: "a job whose returned value is stored can run again",

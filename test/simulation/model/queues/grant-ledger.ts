@@ -140,7 +140,10 @@ export class GrantLedger {
         !this.#mayHaveWaited(worker.process, beside) &&
         beside.some(
           (one) =>
-            mustBeAlone || (one.term === term && this.all.get(one.text)?.mustBeAlone === true),
+            mustBeAlone ||
+            (one.term === term &&
+              one.over === undefined &&
+              this.all.get(one.text)?.mustBeAlone === true),
         ),
       isSlowedByDead:
         backlog.isCrowded &&

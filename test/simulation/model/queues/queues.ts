@@ -217,12 +217,9 @@ class Office {
   /** Turns events on, and seldom off. */
   async setEvents(program: Program): Promise<void> {
     const place = this.any(program);
-    const { handle, queue } = place;
+    const { handle } = place;
     const events = program.random.chance(0.05) ? null : eventLogOf(handle.name);
-    const known = this.#scene.ledger.queues
-      .live()
-      .find(({ name, log }) => name === queue.name && log.name === handle.name);
-    if (known?.settings.at(-1)?.events === events) return;
+    if (this.#storedAt(place)?.events === events) return;
     await this.events.createLog(program, handle.name);
     await this.#change(program, place, { events });
   }
@@ -232,20 +229,37 @@ class Office {
     await this.events.history(program, place, this.#anyOffset(program, place.handle));
   }
 
+  /** Most workers have options that the queue accepts. */
   #start(program: Program, place: QueueRef, isDiligent = false, slowKey?: string): Worker {
     const parts = { scene: this.#scene, runs: this.#runs, chains: this.#chains, plan: this.#plan };
-    const { handle, queue: plain } = place;
-    const other = this.#plan.hasJobOptions === true && !isDiligent ? program.anyHandle() : handle;
+    const {
+      handle,
+      queue: { name },
+    } = place;
+    const stored = isDiligent || program.random.chance(0.9) ? this.#storedAt(place) : undefined;
+    const mayHaveResults = this.#plan.hasJobOptions === true && !isDiligent;
+    const any = (): Handle =>
+      typeof stored?.results === "string" ? program.handle(stored.results) : program.anyHandle();
+    const other = mayHaveResults ? any() : handle;
     const results = other.name === handle.name ? undefined : other;
+    const declared = this.#plan.settings;
+    const settings = { ...optionalQueueDefaults, ...(stored ?? declared) };
+    const lax = lessSafeSettings(queueSettings, { stored: settings, declared });
+    const omitted = Object.fromEntries(lax.map((setting) => [setting, undefined]));
+    const options = { ...declared, ...omitted, from: "earliest" } as const;
     const queue =
-      results === undefined
-        ? plain
-        : handle.api.queue(plain.name, {
-            ...this.#plan.settings,
-            from: "earliest",
-            results: results.api,
-          });
+      results === undefined && lax.length === 0
+        ? place.queue
+        : handle.api.queue(name, { ...options, ...(results && { results: results.api }) });
     return new Worker({ ...parts, handle, queue, results, program, isDiligent, slowKey });
+  }
+
+  /** Undefined if there is no such queue, or it will take the first options that it gets. */
+  #storedAt({ handle, queue }: QueueRef): QueueSettings | undefined {
+    const known = this.#scene.ledger.queues
+      .live()
+      .find(({ name, log }) => name === queue.name && log.name === handle.name);
+    return known?.uses.at(-1) === "look" ? undefined : known?.settings.at(-1);
   }
 
   async work(program: Program): Promise<void> {
@@ -278,10 +292,10 @@ class Office {
     }
   }
 
-  /** Asks for the status without options. That creates the queue, unless it would repeat jobs. */
+  /** Asks for the status without settings. That creates the queue, unless it would repeat jobs. */
   async look(program: Program): Promise<void> {
     const { handle, queue } = this.any(program);
-    await this.status(program, { handle, queue: handle.api.queue(queue.name) });
+    await this.status(program, { handle, queue: handle.api.queue(queue.name, { create: true }) });
   }
 
   async set(program: Program): Promise<void> {
@@ -431,16 +445,6 @@ class Office {
     return shown.every(Boolean);
   }
 
-  /** A worker refuses to start if its options are stricter than the queue's settings. */
-  #asStored(program: Program, { log, name, settings }: TrueQueue): QueueRef {
-    const handle = program.handle(log.name);
-    const stored = { ...optionalQueueDefaults, ...settings.at(-1) };
-    const names = lessSafeSettings(queueSettings, { stored, declared: this.#plan.settings });
-    const omitted = Object.fromEntries(names.map((setting) => [setting, undefined]));
-    const options = { ...this.#plan.settings, ...omitted, from: "earliest" } as const;
-    return { handle, queue: handle.api.queue(name, options) };
-  }
-
   /** On a bad day, a job of the busy key runs until the jobs of all other keys are done. */
   #finish(program: Program, queue: TrueQueue): void {
     const known = this.#finishers.get(queue);
@@ -454,7 +458,8 @@ class Office {
     const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order !== "none";
     // A worker takes over its client's option `results`, which may name a log that is gone.
     const own = this.#plan.hasJobOptions === true ? program.spawn() : program;
-    const worker = this.#start(own, this.#asStored(own, queue), true, isSlow ? busyKey : undefined);
+    const place = this.#place(own.handle(queue.log.name), queue.name);
+    const worker = this.#start(own, place, true, isSlow ? busyKey : undefined);
     this.#finishers.set(queue, { worker, progress: new Progress(this.#scene, this.#runs, queue) });
   }
 
