@@ -161,3 +161,11 @@ test("after a rewind, a new queue of the log still needs a start", async () => {
   const putting = world.queues().put({ ...named, name: "other", settings: {} });
   await expect(world.run(putting)).rejects.toMatchObject({ code: "unsafe-change" });
 });
+
+test("a skip is refused if the table has no room for the jobs that aren't due", async () => {
+  const world = await start();
+  world.limit(1000, 1);
+  await world.add(delayed("a", hourMs), delayed("b", hourMs), "c");
+  await expect(rewind(world, "latest")).rejects.toMatchObject({ code: "unsafe-change" });
+  expect(await jobAt(world, 1)).toMatchObject({ state: "delayed" });
+});
