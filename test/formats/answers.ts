@@ -1,4 +1,5 @@
 /** Asks a node over HTTP, which every release speaks, for everything that it holds. */
+import { until } from "../support/cluster/poll.ts";
 
 export type Answer = Readonly<Record<string, unknown>>;
 
@@ -55,6 +56,20 @@ export async function queuesOf(httpAddr: string): Promise<Record<string, QueueAn
     all[path] = { queue: await ask(httpAddr, `GET ${path}`), dead, delayed };
   }
   return all;
+}
+
+/** Finishes jobs until none waits. @returns Their offsets, by their key. */
+export async function drain(httpAddr: string, path: string): Promise<Record<string, unknown[]>> {
+  const started: Record<string, unknown[]> = {};
+  await until("the end of the waiting jobs", async () => {
+    const taken = await ask(httpAddr, `POST ${path}/take`, { worker: "w", max: 9, waitMs: 100 });
+    const jobs = taken["jobs"] as Answer[];
+    for (const { key = "none", offset } of jobs) (started[String(key)] ??= []).push(offset);
+    const done = jobs.map(({ lease }) => lease);
+    await ask(httpAddr, `POST ${path}/settle`, { worker: "w", done });
+    return (await ask(httpAddr, `GET ${path}`))["waiting"] === 0 || undefined;
+  });
+  return started;
 }
 
 /** The schedules or the erasures of each log, by its name. */

@@ -80,5 +80,5 @@ test.each([1, 4, 8])("three killed nodes of format %i keep every record", async 
     expect(others).toEqual([first, first]);
   }
   await Promise.all(nodes.map(async (node) => node.close()));
-  expect(await checkpointsIn(directory)).toMatchObject(names.map(() => ({ format: 12 })));
+  expect(await checkpointsIn(directory)).toMatchObject(names.map(() => ({ format: 13 })));
 });

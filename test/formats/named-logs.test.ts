@@ -74,7 +74,7 @@ async function expectQueueKept(httpAddr: string): Promise<void> {
   expect(jobs).toMatchObject([{ offset: 0, attempt: 1, error: "no address" }]);
 }
 
-describe.each([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])("format %i", (format) => {
+describe.each([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13])("format %i", (format) => {
   beforeEach(async () => unpack(format));
 
   test("opens with the same logs, settings, records, cursors, keys and producers", async () => {

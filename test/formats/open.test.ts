@@ -15,7 +15,7 @@ import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
 import { unpackFormat } from "./packed.ts";
 import { restoreInto } from "./unpacked.ts";
 
-const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
+const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13];
 const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
 const values = [
   "first",

@@ -4,8 +4,7 @@ import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
 
 import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
-import { until } from "../support/cluster/poll.ts";
-import { ask, queuesOf } from "./answers.ts";
+import { ask, drain, queuesOf } from "./answers.ts";
 import type { Answer } from "./answers.ts";
 import { serveBucket } from "./memory-store.ts";
 import { checkpointOf, pathOf, restore, unpackForEach, withNode, without } from "./unpacked.ts";
@@ -18,20 +17,6 @@ unpackForEach("12-rewinds", (given) => (answers = given as Saved));
 
 /** Keeps the erasures pending. */
 const slow = { compactionBytesPerSecond: 1024 };
-
-/** Finishes jobs until none waits. @returns Their offsets, by their key. */
-async function drain(httpAddr: string, path: string): Promise<Record<string, unknown[]>> {
-  const started: Record<string, unknown[]> = {};
-  await until("the end of the waiting jobs", async () => {
-    const taken = await ask(httpAddr, `POST ${path}/take`, { worker: "w", max: 9, waitMs: 100 });
-    const jobs = taken["jobs"] as Answer[];
-    for (const { key = "none", offset } of jobs) (started[String(key)] ??= []).push(offset);
-    const done = jobs.map(({ lease }) => lease);
-    await ask(httpAddr, `POST ${path}/settle`, { worker: "w", done });
-    return (await ask(httpAddr, `GET ${path}`))["waiting"] === 0 || undefined;
-  });
-  return started;
-}
 
 async function expectQueues({ httpAddr }: Addresses): Promise<void> {
   const queues = await queuesOf(httpAddr);
