@@ -143,10 +143,14 @@ function digitsOf(text: string): string {
   return /[1-9](\d*[1-9])?/.exec(digits)?.[0] ?? digits.replaceAll("0", "");
 }
 
+/** A quick test of JSON text. A number keeps at least 15 digits, unless its exponent is extreme. */
+export function mayLoseDigits(text: string): boolean {
+  return /[\d.]{16}|\de[+-]?\d{3}/i.test(text);
+}
+
 /** Parses JSON so that `JSON.stringify` writes all digits of its numbers again. */
 export function parseExactly(text: string): unknown {
-  // A number keeps at least 15 digits, unless its exponent is extreme.
-  if (!/[\d.]{16}|\de[+-]?\d{3}/i.test(text)) return JSON.parse(text);
+  if (!mayLoseDigits(text)) return JSON.parse(text);
   return JSON.parse(text, (_, value: unknown, { source = "" }: { source?: string } = {}) =>
     lossOfRaw(source) === undefined ? value : rawJson.rawJSON(source),
   );

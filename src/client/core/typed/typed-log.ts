@@ -118,7 +118,8 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
     if (!isCopy) refuseUnknownOptions(record, ["data", "key", "headers"]);
     // Clone the headers of a copied record, so that `dropReadDelay` doesn't remove their delay.
     const headers = isCopy ? { ...record.headers } : record.headers;
-    return { value: this.#values.encode(record.data), key: record.key, headers };
+    const value = isCopy ? this.#values.encodeCopy(record) : this.#values.encode(record.data);
+    return { value, key: record.key, headers };
   }
 
   /**

@@ -167,6 +167,20 @@ describe.each(clientKinds)("%s", (kind) => {
     expectTypeOf<Awaited<ReturnType<typeof log.read>>["data"]>().toEqualTypeOf<{ user: string }>();
   });
 
+  test("keeps the digits of a record that is appended again", async () => {
+    const client = node.clientOf(kind);
+    const name = `${kind}-copies`.toLowerCase();
+    const log = client.log<{ id: unknown }>(name, { create: true, json: true });
+    await log.produce({ id: bigId });
+    const [same, changed] = [await log.read(0), await log.read(0)];
+    changed.data.id = 1;
+    await log.produceBatch([same, changed]);
+    const texts = (await all(log.consume({ from: 1 }))).map((record) => record.text());
+    expect(texts).toEqual(['{"id":9007199254740993}', '{"id":1}']);
+    const checked = client.log(name, { schema: z.object({ id: z.unknown() }) });
+    await expect(checked.produceBatch([same])).rejects.toThrow("losing digits");
+  });
+
   const given = { url: "HTTP://a.test", password: "secret" };
   test.for([
     [undefined, undefined],
