@@ -64,20 +64,21 @@ function lossInside(value: object): Loss | undefined {
     }
     return undefined;
   }
-  const lost =
-    Object.getPrototypeOf(value) === Object.prototype ? undefined : lossOfInstance(value);
+  const lost = value.constructor === Object ? undefined : lossOfInstance(value);
   if (lost !== undefined) return lost;
   const fields = value as Readonly<Record<string, unknown>>;
+  let isEmpty = true;
   for (const name in fields) {
     const part = fields[name];
-    if (typeof part === "string" || Number.isFinite(part)) continue;
     if (typeof part === "function" && name === "then") return missingAwait();
-    // JSON leaves out an inherited field, so that may have a cycle.
-    if (typeof part === "object" && !Object.hasOwn(fields, name)) continue;
-    const loss = lossIn(part, name);
-    if (loss !== undefined && Object.hasOwn(fields, name)) return at(name, loss);
+    // JSON leaves out an inherited field. In such a loop, V8 makes only this form of the test free.
+    if (typeof part === "function" || !Object.prototype.hasOwnProperty.call(fields, name)) continue;
+    isEmpty = false;
+    const loss = typeof part === "string" ? undefined : lossIn(part, name);
+    if (loss !== undefined) return at(name, loss);
   }
-  return undefined;
+  // An instance whose prototype is an object literal has the constructor of a plain object.
+  return isEmpty && !isPlain(value) ? lossOfInstance(value) : undefined;
 }
 
 /**
