@@ -2,6 +2,7 @@
  * The errors for appends and changes that weren't applied. A handover of leadership is the only
  * change that may still happen after its error (`transfer-unconfirmed`).
  */
+import { otherFilterError } from "../common/api/cursors/filters.ts";
 import { sharedConsumersMax } from "../common/api/cursors/shares.ts";
 import { ProglogError } from "../common/errors.ts";
 import type { Refusal } from "../raft/index.ts";
@@ -23,6 +24,7 @@ export function cursorError({ row, fault }: CursorAnswer): ProglogError {
   if (row === undefined && fault === "unknown") {
     return new ProglogError("unknown-cursor", "There is no such cursor, or its log was deleted.");
   }
+  if (row !== undefined && fault === "other-filter") return otherFilterError(row);
   const { name = "", offset = 0, holder = "" } = row ?? {};
   if (fault === "taken" && row?.shares !== undefined) {
     const detail = "A consumer group shares the cursor now, and this caller has no share of it.";

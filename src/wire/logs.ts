@@ -38,6 +38,7 @@ export function logToWire(log: LogDescription): WireLog {
 const optionalNumbers = [
   ...numberSettings.filter((name) => name !== "retentionBytes" && name !== "retentionMs"),
   "compactedOffset",
+  "compactingOffset",
   "purgedOffset",
   "purgeCount",
   "localOffset",

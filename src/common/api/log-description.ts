@@ -80,6 +80,8 @@ export interface LogDescription {
    * Only if the log is or was compacted: compaction has processed the records below this offset.
    */
   readonly compactedOffset?: number;
+  /** While a pass of compaction is unfinished: the offset that it reaches. Listings lack it. */
+  readonly compactingOffset?: number;
   /** The offset after the last tombstone that was removed; missing if none was. */
   readonly purgedOffset?: number;
   /** Increases whenever tombstones are removed; missing if none were. */
@@ -184,6 +186,11 @@ export interface CursorDescription {
   readonly movedAt: string;
   /** The name of the Kafka consumer group that commits it; missing if none does. */
   readonly group?: string;
+  /**
+   * The filter of its consumers: `none`, or the filter's options and a digest of their values. Null
+   * if the next consumer may choose one. Missing until all nodes run 0.14.0 or later.
+   */
+  readonly filter?: string | null;
 }
 
 /**
@@ -197,6 +204,11 @@ export type CursorRequest = {
   readonly id?: number | undefined;
   /** The log's id. If another log has the name now, the change is refused. */
   readonly logId?: number | undefined;
+  /**
+   * For a consumer's `put` or new `claim`: identifies its filter. The cursor remembers it, and the
+   * change is refused if the cursor has another one.
+   */
+  readonly filter?: string | undefined;
 } & (
   | {
       /** Creates the cursor, or moves it forward; with `reset`, also backwards. */
@@ -274,6 +286,8 @@ export interface ShareRequest {
   readonly leaseMs?: number | undefined;
   /** How long `renew` waits for the share to be outdated, and `take` for a claim to end. */
   readonly waitMs?: number | undefined;
+  /** For `take`: identifies the consumer's filter, as in a change of the cursor. */
+  readonly filter?: string | undefined;
 }
 
 export const shareActions = ["take", "renew", "leave"] as const;

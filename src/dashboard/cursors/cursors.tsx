@@ -5,6 +5,7 @@
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 
+import { noFilter } from "../../common/api/cursors/filters.ts";
 import type { CursorDescription, LogDescription } from "../../common/api/log-description.ts";
 import { Action } from "../components/actions.tsx";
 import { Chip, Concerns, fieldOf, Lag, LoadStatus, Time } from "../components/basics.tsx";
@@ -100,8 +101,16 @@ export function Holders(cursor: WatchedCursor): VNode {
   );
 }
 
-function Name({ name, group }: CursorDescription): VNode {
-  if (group === undefined) return <>{visible(name)}</>;
+function Name({ name, group, filter }: CursorDescription): VNode {
+  if (group === undefined) {
+    const isFiltered = (filter ?? noFilter) !== noFilter;
+    return (
+      <>
+        {visible(name)}
+        {isFiltered && <span class="sub">Filter {filter}</span>}
+      </>
+    );
+  }
   return (
     <>
       <a href={linkTo(["groups", group])}>{visible(group)}</a> <span class="sub">Kafka group</span>

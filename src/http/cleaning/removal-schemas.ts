@@ -22,6 +22,7 @@ export const describedSettings = {
 export const removalFields = {
   ...describedSettings,
   compactedOffset: { ...integer, description: "Compaction has looked at the records below this" },
+  compactingOffset: { ...integer, description: "An unfinished pass reaches up to this offset" },
   purgedOffset: { ...integer, description: "The offset after the last removed tombstone" },
   purgeCount: { ...integer, description: "Rises whenever tombstones are removed" },
   erasing: { ...integer, description: "Number of erasures that aren't done, if any" },

@@ -2,6 +2,7 @@
  * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named position in a log. Readers
  * move it forward.
  */
+import { filterPattern } from "../../common/api/cursors/filters.ts";
 import { claimLeaseMs, shareActions } from "../../common/api/log-description.ts";
 import type { ErrorCode } from "../../common/errors.ts";
 import {
@@ -28,6 +29,11 @@ const lagParameter = query("withLagMs", "Also find each cursor's lagMs", {
 const fromSchema = {
   ...integer,
   description: "Where you last saw the cursor. If it stands below that, it isn't moved",
+} as const;
+const filterSchema = {
+  ...text,
+  pattern: filterPattern.source,
+  description: "Identifies the consumer's filter. The cursor remembers it, and refuses another one",
 } as const;
 const waitSchema = { type: "integer", minimum: 0, maximum: 300_000 } as const;
 
@@ -106,6 +112,7 @@ const put = jsonRoute({
       from: fromSchema,
       epoch: epochSchema,
       reset: { type: "boolean" },
+      filter: filterSchema,
     },
   },
   responses: cursorAnswer,
@@ -150,6 +157,7 @@ const claim = jsonRoute({
       epoch: epochSchema,
       waitMs: waitSchema,
       leaseMs: { type: "integer", ...claimLeaseMs },
+      filter: filterSchema,
     },
   },
   responses: cursorAnswer,
@@ -197,6 +205,7 @@ const share = jsonRoute({
       epoch: epochSchema,
       waitMs: waitSchema,
       leaseMs: { type: "integer", ...claimLeaseMs },
+      filter: filterSchema,
     },
   },
   responses: { 200: { description: "The consumer's share", content: json(schema("Share")) } },

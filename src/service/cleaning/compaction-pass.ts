@@ -129,6 +129,7 @@ export class CompactionPass {
     const first = Math.max(from, replica.logs.boundsOf(log).startOffset - 1);
     const keysReached = this.reached;
     for (let next = first; next < to;) {
+      await this.#announce(offset);
       next = await rewriter.rewriteOrMakeRoom(log, { from: next, to }, choice);
       this.reached =
         keysReached + (offset - keysReached) * Math.min(1, (next - first) / (to - first));
@@ -140,6 +141,15 @@ export class CompactionPass {
     const tombstoneOffset = Math.max(from, Math.min(this.#kept.lowest, to));
     const passes = this.#passesAfter(offset);
     await rewriter.change({ type: "passed", log, offset, tombstoneOffset, passes });
+  }
+
+  /** A reader that stops before this offset must learn that keys may have moved beyond its end. */
+  async #announce(reach: number): Promise<void> {
+    const { replica, rewriter } = this.#parts;
+    const known = replica.state.cleaning.compactionOf(this.#log);
+    const isNews = reach > Math.max(known.offset, known.reach ?? 0);
+    if (isNews && replica.state.format >= 13)
+      await rewriter.change({ type: "reach", log: this.#log, reach });
   }
 
   /** @returns The last round. It ends at `to`, unless the offset bitmap runs out of memory too. */

@@ -49,6 +49,8 @@ export interface RewriteChange extends Rewrite {
 export type CleaningChange =
   | { readonly type: "seal"; readonly log: number }
   | RewriteChange
+  /** A pass is about to remove the records that those below `reach` replace (format 13). */
+  | { readonly type: "reach"; readonly log: number; readonly reach: number }
   /** A pass of compaction has ended. */
   | ({ readonly type: "passed" } & Omit<CompactionRow, "purgedOffset" | "purgeCount">)
   /** Advances erasures to their next stage. `offsets` are the offsets of their tombstones. */
@@ -60,6 +62,9 @@ export type CleaningChange =
   /** Tells every member to clear its disk of removed records (replica/cleaning/disk-wiper.ts). */
   | { readonly type: "wipe" }
   | { readonly type: "wiped"; readonly index: number };
+
+/** `reach` is the end of the farthest pass that has begun to remove records (format 13). */
+type Compaction = CompactionRow & { readonly reach?: number };
 
 export interface CleaningTableParts {
   readonly logs: Pick<CommitLogs, "has" | "seal" | "rewrite">;
@@ -85,7 +90,7 @@ export class CleaningTable {
   /** The number of erasures that aren't done, in all logs. */
   unfinishedCount = 0;
   readonly #parts: CleaningTableParts;
-  readonly #compactions = new Map<number, CompactionRow>();
+  readonly #compactions = new Map<number, Compaction>();
   /** All erasures, by log and then by ascending tombstone offset. */
   readonly #erasures = new Map<number, RowMap<number, ErasureRow>>();
   /** A cache of all erasures, for checkpoints. */
@@ -133,7 +138,7 @@ export class CleaningTable {
     return Object.entries(settings).every(([name, value]) => Reflect.get(own, name) === value);
   }
 
-  compactionOf(log: number): CompactionRow {
+  compactionOf(log: number): Compaction {
     return this.#compactions.get(log) ?? { log, ...untouched };
   }
 
@@ -230,9 +235,10 @@ export class CleaningTable {
         return true;
       case "rewrite":
         return this.#rewrite(change);
+      case "reach":
       case "passed": {
-        const { type: _, ...passed } = change;
-        this.#compactions.set(change.log, { ...this.compactionOf(change.log), ...passed });
+        const { type: _, ...fields } = change;
+        this.#compactions.set(change.log, { ...this.compactionOf(change.log), ...fields });
         return true;
       }
       case "removed":

@@ -33,13 +33,14 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
     holder: cursor.holder ?? "",
     consumers: (cursor.consumers ?? []).map((one) => ({ ...one, lag: BigInt(one.lag) })),
     lagMs: cursor.lagMs === undefined ? undefined : BigInt(cursor.lagMs),
+    filter: cursor.filter === null ? "" : cursor.filter,
   };
 }
 
 /** @throws ProglogError */
 export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
-  const { log, name, id, epoch, movedAt, deleted, group, lagMs } = wire;
+  const { log, name, id, epoch, movedAt, deleted, group, lagMs, filter } = wire;
   const consumers = wire.consumers.map((one) => ({ ...one, lag: offsetFrom(one.lag, "lag") }));
   return {
     log,
@@ -54,12 +55,13 @@ export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
     holder: wire.holder === "" ? null : wire.holder,
     ...(consumers.length > 0 && { consumers }),
     ...(group !== undefined && { group }),
+    ...(filter !== undefined && { filter: filter === "" ? null : filter }),
   };
 }
 
 export function cursorChangeToWire(request: CursorRequest): ChangeCursorRequest {
-  const { log, name, id: cursorId = 0, logId } = request;
-  return { log, name, cursorId, logId, change: changeOf(request) };
+  const { log, name, id: cursorId = 0, logId, filter } = request;
+  return { log, name, cursorId, logId, filter, change: changeOf(request) };
 }
 
 function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["change"]> {
@@ -82,14 +84,14 @@ function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["chan
 
 /** @throws ProglogError `invalid-request` */
 export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
-  const { log, name, cursorId, logId, change } = wire;
-  const meant = { log, name, id: cursorId === 0 ? undefined : cursorId, logId };
+  const { log, name, cursorId, logId, filter, change } = wire;
+  const meant = { log, name, id: cursorId === 0 ? undefined : cursorId, logId, filter };
   switch (change?.$case) {
     case "put": {
       const { epoch, reset, from: seen } = change.value;
       const offset = offsetFrom(change.value.offset, "offset");
       const from = seen === undefined ? undefined : offsetFrom(seen, "from");
-      return { type: "put", log, name, id: meant.id, logId, offset, epoch, reset, from };
+      return { type: "put", log, name, id: meant.id, logId, filter, offset, epoch, reset, from };
     }
     case "claim": {
       const { holder, epoch, waitMs, leaseMs } = change.value;

@@ -7,6 +7,7 @@
 import type { Argv } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.ts";
+import { noFilter } from "../../../common/api/cursors/filters.ts";
 import type { CursorDescription } from "../../../common/api/log-description.ts";
 import { present } from "../../../common/assert.ts";
 import { ProglogError } from "../../../common/errors.ts";
@@ -166,16 +167,19 @@ function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): s
   const ifDeleted = ifAny("deleted");
   const ifGroups = ifAny("group");
   const ifBehind = ifAny("lagMs");
+  const hasFilters = cursors.some(({ filter }) => (filter ?? noFilter) !== noFilter);
   const rows = cursors.map((cursor) => {
     const { log, name, offset, lag, lagMs, deleted = 0, holder, movedAt, group } = cursor;
     return [
       ...[log, name, String(offset), String(lag), ...ifDeleted(String(deleted))],
       ...[holder ?? (cursor.consumers ? "(shared)" : "-"), movedAt, ...ifGroups(group ?? "-")],
       ...ifBehind(lagMs === undefined ? "-" : ageText(lagMs)),
+      ...(hasFilters ? [cursor.filter ?? "-"] : []),
     ];
   });
   const titles = ["LOG", "NAME", "OFFSET", "LAG", ...ifDeleted("DELETED"), "HOLDER", "MOVED"];
-  const table = [[...titles, ...ifGroups("GROUP"), ...ifBehind("BEHIND")], ...rows];
+  titles.push(...ifGroups("GROUP"), ...ifBehind("BEHIND"), ...(hasFilters ? ["FILTER"] : []));
+  const table = [titles, ...rows];
   return tableLines(table.map((row) => row.slice(hasLogs ? 0 : 1)));
 }
 

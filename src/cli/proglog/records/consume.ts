@@ -21,9 +21,8 @@ import type { Consistency, ConsumeOptions } from "../../../client/core/options/r
 import type { RecordLoop } from "../../../client/grpc/client-log.ts";
 import type { ConsumedRecord } from "../../../client/grpc/record.ts";
 import { containsBytesMax } from "../../../common/api/keys/keys.ts";
-import { partitionName, topicOf } from "../../../common/api/log-description.ts";
+import { topicOf } from "../../../common/api/log-description.ts";
 import { withDetails } from "../../../common/api/record-details.ts";
-import { mayLackKeys } from "../../../common/api/record-count.ts";
 import { isStub } from "../../../common/api/cleaning/removal.ts";
 import { refuseUnixTime } from "../../../common/api/unix-time.ts";
 import { present } from "../../../common/assert.ts";
@@ -241,7 +240,6 @@ class Consumption {
     await this.#cursorOutput.committed;
     if (failure === undefined) {
       this.#tellIfNone();
-      await this.#tellIfCompacted();
       return exitCodes.done;
     }
     this.#tellHowToContinue();
@@ -277,8 +275,7 @@ class Consumption {
 
   async #printFromCursor(cursor: string): Promise<void> {
     const { follow, exclusive, shared, limit } = this.#plan;
-    // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
-    // client's own timeout applies, which starts after that wait.
+    // With `exclusive`, the client's own timeout applies, whose error names the cursor's holder.
     if (!follow && !exclusive) this.#stallTimeout.start();
     const tellIfNew = await lookAtCursor(this.#plan, this.#session, this.#signal);
     const range = present(this.#ranges[0], "a cursor belongs to one log");
@@ -358,22 +355,6 @@ class Consumption {
     if (this.#plan.search === undefined) return `${this.#count} records written`;
     const { passed, all } = countsOf(this.#ranges);
     return `${passed} of ${all} ${this.#unit} searched, ${this.#count} found`;
-  }
-
-  /** A range lacks the keys whose records compaction has replaced with ones beyond its end. */
-  async #tellIfCompacted(): Promise<void> {
-    const { logName, timeoutMs, context } = this.#session;
-    const { topic = logName, consistency, limit } = this.#plan;
-    const cut = this.#ranges.filter(({ hasOwnEnd }) => hasOwnEnd === true);
-    if (cut.length === 0 || this.#count >= limit) return;
-    const waitMs = consistency === "local" ? leaderlessMs : timeoutMs;
-    const logs = await logsWithHoles(topic, { ...this.#session, timeoutMs: waitMs });
-    const isInDoubt = ({ partition = 0, bounds }: Range): boolean => {
-      const now = logs.get(partitionName(topic, partition));
-      return now !== undefined && bounds !== undefined && mayLackKeys(now, bounds.end);
-    };
-    if (!cut.some(isInDoubt)) return;
-    context.complain("The log is compacted, so keys with a later record may be missing.");
   }
 
   /** Without a word, a search that finds nothing would look like one that hasn't run. */

@@ -4,6 +4,7 @@
  *
  * Invariant: every wanted record before `next` has been printed, and none after it.
  */
+import { hasCode } from "../../../client/core/errors.ts";
 import { UsageError } from "../../../common/usage-error.ts";
 import type { Start, ReadOptions } from "../../../client/core/options/read-options.ts";
 import type { ClientLog } from "../../../client/grpc/client-log.ts";
@@ -90,9 +91,14 @@ export async function pastHoles(
   const start = (await firstOffset(log, "earliest", limits)) ?? end;
   const countIn = async (offsets: Offsets, max: number): Promise<number | undefined> => {
     let count = 0;
-    for await (const record of log.consume({ ...limits, from: offsets.start, to: offsets.end })) {
-      if (!isStub(record)) count += 1;
-      if (count > max) return undefined;
+    try {
+      for await (const record of log.consume({ ...limits, from: offsets.start, to: offsets.end })) {
+        if (!isStub(record)) count += 1;
+        if (count > max) return undefined;
+      }
+    } catch (error) {
+      // It comes after the last record, and only those that exist are counted.
+      if (!hasCode(error, "key-changed")) throw error;
     }
     return count;
   };

@@ -3,6 +3,7 @@
  *
  * Invariant: creating a cursor never moves one that another consumer has just created backwards.
  */
+import { hasOtherFilter, otherFilterError } from "../../../common/api/cursors/filters.ts";
 import type { CursorDescription } from "../../../common/api/log-description.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { waitWarning } from "../cluster-rules.ts";
@@ -13,6 +14,10 @@ import type { Deadline } from "../retries.ts";
 
 export interface CursorParts {
   readonly name: string;
+  /** Identifies the consumer's filter (cursor-filter.ts). */
+  readonly filter: string;
+  /** Only without `follow`: how long the consumer waits for its claim. */
+  readonly claimTimeoutMs?: number | undefined;
   /** The prefix of the default holder name for a claim. Random hex digits are added to it. */
   readonly reader: string;
   /** The full holder name, if the program has chosen one. */
@@ -38,7 +43,23 @@ export async function findCursor(
   return log.calls.ask("findCursor", { log: log.name, name, logId: log.id }, limits);
 }
 
-export async function findOrCreateCursor(
+/** @throws ProglogError `invalid-request` if the cursor remembers another filter. */
+export async function openCursor(
+  log: LogLookup,
+  parts: CursorParts,
+  limits: Deadline,
+): Promise<CursorDescription> {
+  const found = await findOrCreateCursor(log, parts, limits);
+  if (hasOtherFilter(found, parts.filter)) throw otherFilterError(found);
+  return found;
+}
+
+/** The filter for a request. A server of 0.13.0 describes none, and may refuse the field. */
+export function filterFor(cursor: CursorDescription, { filter }: CursorParts): string | undefined {
+  return cursor.filter === undefined ? undefined : filter;
+}
+
+async function findOrCreateCursor(
   log: LogLookup,
   { name, findStart }: CursorParts,
   limits: Deadline,
@@ -64,21 +85,37 @@ export async function findOrCreateCursor(
   }
 }
 
-/** Claims a cursor as soon as it is free. @param limits Returns the limits of each request. */
+interface Claim {
+  /** The cursor as the consumer has just found it. */
+  readonly first: CursorDescription;
+  readonly holder: string;
+  readonly leaseMs: number;
+}
+
+/**
+ * Claims a cursor as soon as it is free.
+ *
+ * @param limits Returns the limits of each request.
+ * @throws ProglogError `cursor-taken` after `claimTimeoutMs`.
+ */
 export async function claimCursor(
   log: LogLookup,
   parts: CursorParts,
-  { holder, leaseMs }: { readonly holder: string; readonly leaseMs: number },
+  { first, holder, leaseMs }: Claim,
   limits: () => Deadline,
 ): Promise<CursorDescription> {
-  const { name } = parts;
+  const { name, claimTimeoutMs = Infinity } = parts;
+  const { clock } = log.calls.parts;
+  const untilMs = clock.now() + claimTimeoutMs;
   // The first try doesn't wait in line, so that the consumer can say whom it waits for.
-  for (let waitMs = 0; ;) {
-    const found = await findOrCreateCursor(log, parts, limits());
+  let isWaiting = false;
+  for (let found = first; ; found = await openCursor(log, parts, limits())) {
     // If the cursor already has our holder name, an earlier try succeeded and its answer was lost.
     // This is certain only for a random name: a program may give two consumers the same name.
     if (found.holder === holder && parts.holder === undefined) return found;
-    const claim = { id: found.id, holder, waitMs, leaseMs };
+    const leftMs = Math.max(0, Math.ceil(untilMs - clock.now()));
+    const waitMs = isWaiting ? Math.min(claimWaitMs, leftMs) : 0;
+    const claim = { id: found.id, holder, waitMs, leaseMs, filter: filterFor(found, parts) };
     const request = { type: "claim", log: log.name, name, ...claim } as const;
     const one = limits();
     try {
@@ -90,18 +127,32 @@ export async function claimCursor(
       // Try again if the cursor is still taken, or if it was deleted and has to be recreated.
       const mayPass = error.code === "cursor-taken" || error.code === "unknown-cursor";
       if (!mayPass && error.outcome !== "unknown") throw error;
-      if (error.code !== "cursor-taken" || waitMs > 0) continue;
-      reportWait(log, name, error);
-      waitMs = claimWaitMs;
+      if (clock.now() >= untilMs) throw lateClaim(error, claimTimeoutMs);
+      if (error.code !== "cursor-taken" || isWaiting) continue;
+      if (untilMs === Infinity) reportWait(log, name, error);
+      isWaiting = true;
     }
   }
 }
 
 /** Tells the program whom a consumer waits for. @param taken The refusal of its claim or share. */
 export function reportWait(log: LogLookup, cursor: string, taken: ProglogError): void {
-  const { holder } = taken.fields;
-  const who = typeof holder === "string" && holder !== "" ? holder : "Another consumer";
+  const who = holderIn(taken);
   log.calls.warn(`${who} holds the cursor ${cursor} of the log ${log.name}. ${waitWarning}`);
+}
+
+function holderIn({ fields: { holder } }: ProglogError): string {
+  return typeof holder === "string" && holder !== "" ? holder : "Another consumer";
+}
+
+function lateClaim(cause: ProglogError, timeoutMs: number): ProglogError {
+  const what = `The consumer didn't get its cursor within ${timeoutMs} ms.`;
+  if (cause.code !== "cursor-taken")
+    return new ProglogError("unavailable", `${what} ${cause.message}`, { outcome: null, cause });
+  const detail =
+    `${what} ${holderIn(cause)} holds it. To wait longer, raise timeoutMs. To read without a ` +
+    "claim, set exclusive: false, or add --no-exclusive to the command.";
+  return new ProglogError(cause.code, detail, { fields: cause.fields, cause });
 }
 
 function claimDenied(cause: ProglogError): ProglogError {

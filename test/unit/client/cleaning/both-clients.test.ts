@@ -60,8 +60,11 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     }
     expect(await offsets(typed.consume({ from: -4 }))).toEqual([5, 7]);
     expect(await offsets(log.consume({ key: "c" }))).toEqual([5]);
-    expect(await offsets(log.consume({ from: 0, to: 1, follow: true }))).toEqual([]);
-    expect(await offsets(log.consume({ to: 7, follow: true }))).toEqual([2, 3, 5]);
+    const moved = { code: "key-changed" };
+    await expect(log.consume({ from: 0, to: 1, follow: true }).next()).rejects.toMatchObject(moved);
+    const early = log.consume({ to: 7, follow: true });
+    for (const offset of [2, 3, 5]) expect((await early.next()).value).toMatchObject({ offset });
+    await expect(early.next()).rejects.toMatchObject(moved);
     expect(await log.read(4)).toMatchObject({ offset: 4, isRemoved: true, key: undefined });
     expect(await log.read(5)).not.toHaveProperty("isRemoved");
     const stub = await typed.read(4);
@@ -71,9 +74,9 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
   test.each([false, true])("moves a cursor over holes (exclusive: %s)", async (exclusive) => {
     const { log } = await logWith("abbbcc", { compact: true });
     await log.compact();
-    for await (const record of log.consume({ cursor: "c", exclusive, to: 2 })) {
-      await record.commit();
-    }
+    const records = log.consume({ cursor: "c", exclusive, to: 2 });
+    await (await records.next()).value?.commit();
+    await expect(records.next()).rejects.toMatchObject({ code: "key-changed" });
     expect(await log.cursor("c")).toMatchObject({ offset: 2 });
     for await (const record of log.consume({ cursor: "c", exclusive })) await record.commit();
     expect(await log.cursor("c")).toMatchObject({ offset: 6, lag: 0 });

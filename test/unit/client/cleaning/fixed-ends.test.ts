@@ -13,6 +13,7 @@ import { Client, startNode } from "../../../../src/index.ts";
 import type { EmbeddedNode } from "../../../../src/index.ts";
 import { searchPage } from "../../../../src/service/keys/search.ts";
 import { MemoryLog } from "../../../support/memory-log.ts";
+import { groupWorld } from "../cursors/group-world.ts";
 import { all } from "../queues/cluster.ts";
 
 let directory: string;
@@ -91,7 +92,7 @@ test.each([
   ["Client", "a time"],
   ["HttpClient", "an offset"],
   ["HttpClient", "a time"],
-])("%s warns once of a loop that ends at %s", async (kind, end) => {
+])("%s throws after a consumer that ends at %s", async (kind, end) => {
   const warnings: string[] = [];
   const onWarning = (message: string): void => void warnings.push(message);
   const client =
@@ -102,12 +103,26 @@ test.each([
   const log = client.log("compacted");
   await all(client.log("plain").consume({ contains: "x", to: 3 }));
   for (const range of [{}, { to: 4 }, { from: 1, to: 3 }]) await all(log.consume(range));
+  await expect(all(log.consume({ to: end === "a time" ? later : 3 }))).rejects.toMatchObject({
+    code: "key-changed",
+    fields: { compactedOffset: 4 },
+  });
   expect(warnings).toEqual([]);
-  for (const _time of [1, 2]) {
-    const records = await all(log.consume({ to: end === "a time" ? later : 3 }));
-    expect(records.map(({ key }) => key)).toEqual(["b", "c"]);
-  }
-  expect(warnings).toEqual([expect.stringContaining("The log compacted is compacted, so")]);
+});
+
+test("a consumer doesn't throw for later records until a pass has begun to cover them", async () => {
+  const { cluster, log, produce } = await groupWorld({ compact: true });
+  await produce(60);
+  await log.compact();
+  await produce(5);
+  expect(await all(log.consume({ to: 60 }))).toHaveLength(50);
+  const { replica } = (cluster.leader()?.life ?? expect.unreachable()).core;
+  void replica.change("cleaning", { type: "reach", log: 1, reach: 65 });
+  await cluster.advance(100);
+  await expect(all(log.consume({ to: 60 }))).rejects.toMatchObject({ code: "key-changed" });
+  await produce(1);
+  await log.compact();
+  expect(replica.state.cleaning.compactionOf(1)).toMatchObject({ reach: 66 });
 });
 
 test.each([true, false])("the dashboard's search (with an end: %s)", async (hasEnd) => {

@@ -28,7 +28,7 @@ function start(kind: "plain" | "claim", findCursor = async () => Promise.resolve
   const read = (): never => expect.unreachable("the loop has no records");
   const loop = new CursorLoop(
     new LogLookup(place.log, calls),
-    { ...place, reader: "test", read },
+    { ...place, filter: "none", reader: "test", read },
     { kind },
   );
   const open = async () =>

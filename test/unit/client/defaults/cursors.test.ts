@@ -201,12 +201,13 @@ test("a token that may only read is told how to consume without a claim", async 
     return client;
   };
   await connect("write").setCursor("billing", 0);
+  await connect("write").produce("sale");
   const reader = connect("read");
   await expect(all(reader.consume({ cursor: "billing" }))).rejects.toMatchObject({
     code: "permission-denied",
     message: expect.stringContaining("exclusive: false") as unknown,
   });
-  expect(await all(reader.consume({ cursor: "billing", exclusive: false }))).toEqual([]);
+  expect(await all(reader.consume({ cursor: "billing", exclusive: false }))).toHaveLength(1);
 });
 
 test("a consumer that rarely commits throws if its cursor is moved ahead of it", async () => {

@@ -46,7 +46,8 @@ test.each([
 ])("consume%s crosses the hole", async (flags, values) => {
   for (const source of ["--log", "--topic"]) {
     const { code, printed } = await run(`consume ${source} prices${flags}`);
-    expect([code, printed.trim().replaceAll("\n", " ")]).toEqual([exitCodes.done, values]);
+    const expected = flags.includes("--to 200") ? exitCodes.couldNot : exitCodes.done;
+    expect([code, printed.trim().replaceAll("\n", " ")]).toEqual([expected, values]);
   }
 });
 
@@ -152,7 +153,7 @@ test.each(["--topic stock", "--log stock --contains v", "--log stock --to latest
 
 test("a range that ends early says that it may lack keys", async () => {
   expect((await run("consume --log prices --to 100")).complaints).toEqual([
-    expect.stringContaining("may be missing"),
+    expect.stringContaining("may lack keys"),
   ]);
 });
 
