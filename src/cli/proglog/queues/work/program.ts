@@ -4,7 +4,7 @@
  * Invariants: the program's environment has none of the worker's credentials. A job doesn't lose an
  * attempt if the program can't be started. No job is done before its output is written.
  */
-import { GiveUp } from "../../../../client/core/queues/job.ts";
+import { GiveUp, RetryAfter } from "../../../../client/core/queues/job.ts";
 import { onAbort } from "../../../../common/abort.ts";
 import type { Session } from "../../command.ts";
 import { lostInterpreter, refuseMissing } from "./executable.ts";
@@ -34,7 +34,7 @@ interface ProgramParts {
   readonly session: Session;
   readonly outlets: SharedOutputs;
   readonly warn: (line: string) => void;
-  /** Must close the worker, which aborts its jobs and gives them back. */
+  /** Must close the worker, or it would get the same job again at once. */
   readonly onUnstartable: (error: Error) => void;
 }
 
@@ -72,7 +72,7 @@ export class Program {
       // A script with `#!/usr/bin/env NAME` starts even if NAME is gone, and exits with 127.
       const lost = failure === "exit code 127" && lostInterpreter(words[0] ?? "", this.#env);
       if (typeof lost === "string")
-        await this.#giveBack(job.signal, `its interpreter ${JSON.stringify(lost)} isn't found`);
+        this.#giveBack(`its interpreter ${JSON.stringify(lost)} isn't found`);
       // The worker's stack says nothing about the program.
       throw Object.assign(new Error(errors.messageAfter(failure)), { code: failure, stack: "" });
     }
@@ -113,7 +113,7 @@ export class Program {
     process.off("exit", this.#killAll);
   }
 
-  async #start({ offset, attempt, key = "", value, signal }: Job): Promise<ProcessGroup> {
+  async #start({ offset, attempt, key = "", value }: Job): Promise<ProcessGroup> {
     const { words, session } = this.#parts;
     // With a part of the key, the program could act on something else.
     if (key.includes("\0")) throw new GiveUp("PROGLOG_JOB_KEY can't hold a key with a NUL byte.");
@@ -131,16 +131,16 @@ export class Program {
     } catch (cause) {
       const { code = "unknown error" } = cause as NodeJS.ErrnoException;
       // A huge key is the job's fault, and would otherwise end every worker.
-      if (code !== "E2BIG") await this.#giveBack(signal, code);
+      if (code !== "E2BIG") this.#giveBack(code);
       throw cause;
     }
   }
 
-  /** Ends the worker, and waits until that has aborted the job. */
-  async #giveBack(signal: AbortSignal, fault: string): Promise<void> {
+  /** Ends the worker, and postpones the job. An interruption would cost a job its only attempt. */
+  #giveBack(fault: string): never {
     const { words, onUnstartable } = this.#parts;
     onUnstartable(new Error(`Can't start ${JSON.stringify(words[0])}: ${fault}.`));
-    if (!signal.aborted) await new Promise<void>((done) => onAbort(signal, done));
+    throw new RetryAfter(0);
   }
 }
 

@@ -65,7 +65,9 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
     void outlets.stderr.write(Buffer.from(`proglog: ${line}\n`));
   };
   const modes = { hasResults: results !== undefined, isConcurrent: concurrency > 1 };
-  const program = new Program({ ...modes, words, session, outlets, warn, onUnstartable: onBroken });
+  const unstartable = new AbortController();
+  const onUnstartable = (error: Error): void => unstartable.abort(error);
+  const program = new Program({ ...modes, words, session, outlets, warn, onUnstartable });
   const quit = (): void => void process.emit("SIGTERM", "SIGTERM");
   process.on("SIGQUIT", quit);
   try {
@@ -88,6 +90,7 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
       },
     });
     onAbort(broken.signal, () => void worker?.close({ graceMs: 0 }));
+    onAbort(unstartable.signal, () => void worker?.close({ graceMs }));
     onAbort(stopping, () => {
       warn("Stopping after the running jobs. A second signal kills them.");
       void worker?.close({ graceMs });
@@ -99,6 +102,7 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
       if (error === reported) return exitCodes.couldNot;
       throw error;
     }
+    unstartable.signal.throwIfAborted();
     // The command line reports that failure itself.
     if (session.output.failure === undefined) broken.signal.throwIfAborted();
     return exitCodes.done;

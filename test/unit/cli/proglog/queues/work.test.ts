@@ -21,6 +21,7 @@ import { refuseMissing } from "../../../../../src/cli/proglog/queues/work/execut
 import { passLines } from "../../../../../src/cli/proglog/queues/work/job-output.ts";
 import { Program } from "../../../../../src/cli/proglog/queues/work/program.ts";
 import { sharedOutputsOf } from "../../../../../src/cli/proglog/queues/work/shared-output.ts";
+import { RetryAfter } from "../../../../../src/client/core/queues/job.ts";
 import { systemClock as clock } from "../../../../../src/common/system.ts";
 import { read } from "../../../../repo/tidy/tree.ts";
 import { until } from "../../../../support/cluster/poll.ts";
@@ -142,7 +143,7 @@ test.each([
   await expect(runJob()).rejects.toThrow("exit code 127");
   expect(stop.signal.aborted).toBe(false);
   rmSync(join(folder, removed));
-  await expect(runJob()).rejects.toThrow();
+  await expect(runJob()).rejects.toBeInstanceOf(RetryAfter);
   expect(String(stop.signal.reason)).toContain(`Can't start "script"`);
 });
 
