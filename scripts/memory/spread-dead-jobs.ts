@@ -1,6 +1,6 @@
 /**
  * Measures what a million dead jobs, one in 256, cost a node: memory, and processor time for new
- * jobs. It needs Linux, and a build: `node scripts/memory/spread-dead-jobs.ts`.
+ * jobs. It needs Linux, and a build: `node scripts/memory/spread-dead-jobs.ts [MEMORY]`.
  *
  * Running 256 million jobs would take hours. So it writes the dead ones into the checkpoint of a
  * stopped node, below the start of an empty log. A node that read their records would fail.
@@ -17,7 +17,9 @@ import { memoryOf } from "./node-memory.ts";
 import { Stage } from "./stage.ts";
 
 const deadCount = 1_000_000;
-const roundCount = 8;
+/** A node whose heap has 30 % of its memory collects garbage far more often. */
+const [memory = "4GiB"] = process.argv.slice(2);
+const roundCount = 4;
 /** A round's records fill the default `checkpointBytes`, so each round has a checkpoint. */
 const round = { jobs: 40_000, bytes: 850, batch: 1000 };
 const logs = { old: "the queue with the dead jobs", other: "another queue" };
@@ -51,7 +53,7 @@ async function addDeadJobs({ leader }: Stage, count: number): Promise<void> {
 }
 
 async function prepare(stage: Stage, count: number): Promise<void> {
-  await stage.start(["--memory-bytes", "2GiB"]);
+  await stage.start(["--memory-bytes", memory]);
   for (const log of Object.keys(logs)) {
     await stage.log(log);
     await stage.http("PUT", `/logs/${log}/queues/q`, { body: { order: "strict" } });
@@ -85,10 +87,14 @@ const [without, withDead] = [new Stage(), new Stage()];
 try {
   await prepare(without, 0);
   await prepare(withDead, deadCount);
+  // The first round warms the nodes up, and has the first checkpoint, which compares all rows.
+  for (const stage of [without, withDead]) await runRound(stage, "old");
+  const bytes = (await heldBytes(withDead)) - (await heldBytes(without));
+  const peakMib = Math.round(usageOf(withDead.leader.pid).residentBytesMax / 2 ** 20);
+  console.log(`A dead job holds ${Math.round(bytes / deadCount)} bytes. Peak: ${peakMib} MiB`);
   for (const [name, title] of Object.entries(logs)) {
     const sums = { without: 0, withDead: 0 };
-    // The nodes take turns, so that both meet the same noise. The first round warms them up.
-    for (const stage of [without, withDead]) await runRound(stage, name);
+    // The nodes take turns, so that both meet the same noise.
     for (let nth = 0; nth < roundCount; nth += 1) {
       sums.without += (await runRound(without, name)) / roundCount;
       sums.withDead += (await runRound(withDead, name)) / roundCount;
@@ -98,9 +104,6 @@ try {
       `A job of ${title}: ${figures}, ${(sums.withDead / sums.without).toFixed(2)} times`,
     );
   }
-  const bytes = (await heldBytes(withDead)) - (await heldBytes(without));
-  const peakMib = Math.round(usageOf(withDead.leader.pid).residentBytesMax / 2 ** 20);
-  console.log(`A dead job holds ${Math.round(bytes / deadCount)} bytes. Peak: ${peakMib} MiB`);
 } finally {
   await Promise.all([without.close(), withDead.close()]);
 }

@@ -19,7 +19,9 @@ async function expectRewinds(httpAddr: string, when: string): Promise<void> {
   expect(states).toEqual(["done", "dead", "skipped", "skipped", "done", "done"]);
   expect(await drain(httpAddr, path)).toEqual({ g: [6], h: [7] });
   const skipped = await ask(httpAddr, `GET /logs/skipped-${when}/queues/senders`);
-  expect(skipped).toMatchObject({ waiting: 1, skipped: 2, rewoundTo: 2 });
+  expect(skipped).toMatchObject({ waiting: 1, skipped: 2, rewoundTo: 2, results: "sent" });
+  const cursor = await ask(httpAddr, `GET /logs/skipped-${when}/cursors/reader`);
+  expect(cursor).toMatchObject({ offset: 1, filter: "key:a" });
 }
 
 async function expectChain(httpAddr: string, when: string): Promise<void> {

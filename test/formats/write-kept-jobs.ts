@@ -57,9 +57,13 @@ async function writeRewinds(log: string): Promise<void> {
   await must(`POST ${path}/rewind`, { from: 7 });
 }
 
+/** Also has the setting `results`, and a cursor with a filter. */
 async function writeSkip(log: string): Promise<void> {
   const path = await create(log, {}, ["a", "b", "c"]);
   await must(`POST ${path}/rewind`, { from: 2, skip: true });
+  await must(`PUT ${path}`, { results: "sent" });
+  await must(`PUT /logs/${log}/cursors/reader`, { offset: 0 });
+  await must(`PUT /logs/${log}/cursors/reader`, { from: 0, offset: 1, filter: "key:a" });
 }
 
 /** Job 0 dies and is dropped. Then job 1 dies, and blocks the others. */

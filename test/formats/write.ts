@@ -120,7 +120,10 @@ async function beforeCheckpoint(): Promise<void> {
   await must("DELETE /logs/deleted");
 
   await must("POST /logs/trimmed/data", { messages: ["old 0", "old 1"] });
-  await must("PUT /logs/trimmed", { retentionMs: 1000 });
+  await must("PUT /logs/trimmed", {
+    retentionMs: 1000,
+    ...(Number(format) >= 13 && { force: true }),
+  });
   await until(async () => (await must("GET /logs/trimmed"))["startOffset"] === 2);
   await must("PUT /logs/trimmed", { retentionMs: 0 });
   await must("POST /logs/trimmed/data", { message: "kept" });
