@@ -32,7 +32,7 @@ export async function recordsOf(
 ): Promise<Map<Lease, LogRecord>> {
   const { priorities, leaseMs } = sources.queue.settings;
   const records = new Map<Lease, LogRecord>();
-  /** For each worker whose answer can take more jobs: the bytes that it has, and its unread jobs. */
+  /** The answers that can take more jobs, each with its size and its number of unread jobs. */
   const open = new Map<Worker, { bytes: number; unreadCount: number }>();
   for (const { worker } of leases)
     open.getOrInsert(worker, { bytes: 0, unreadCount: 0 }).unreadCount += 1;

@@ -26,6 +26,7 @@ import { readRules } from "./leased-records.ts";
 import type { Lease, Worker } from "./leases.ts";
 import { changeJobsMax } from "./parking.ts";
 import type { Progress } from "./progress.ts";
+import type { Receipt } from "./take-calls.ts";
 
 export interface SettlementParts extends Pick<
   BacklogParts,
@@ -43,15 +44,6 @@ export interface SettlementParts extends Pick<
 
 /** What a worker says about its leases. */
 export type Report = Pick<api.SettleRequest, "done" | "failed" | "renew" | "release" | "progress">;
-
-/** What a worker is told about its report. */
-export interface Receipt {
-  /** The leases that had already ended, and those of them whose jobs were cancelled. */
-  readonly lost: string[];
-  readonly cancelled: string[];
-  /** The worker must not be told before this resolves. */
-  committed: Promise<unknown> | undefined;
-}
 
 /** The attempts that end in one round. */
 interface Batch extends PromiseWithResolvers<unknown> {

@@ -10,8 +10,16 @@ import { nextTurn } from "../../common/callbacks.ts";
 import type { Clock } from "../../common/clock.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Lease, Worker } from "./leases.ts";
-import type { Receipt } from "./settlement.ts";
 import type { Tasks } from "./tasks.ts";
+
+/** What a worker is told about the leases that it has settled (settlement.ts). */
+export interface Receipt {
+  /** The leases that had already ended, and those of them whose jobs were cancelled. */
+  readonly lost: string[];
+  readonly cancelled: string[];
+  /** The worker must not be told before this resolves. */
+  committed: Promise<unknown> | undefined;
+}
 
 /** A call for jobs, from its arrival to its answer. */
 export interface TakeCall {
@@ -96,7 +104,7 @@ export class TakeCalls {
     this.#wanted += call.request.max;
   }
 
-  /** Sets the timers of a new call, unless it has already ended. Most calls of a busy queue have. */
+  /** Sets the timers of a new call, unless it has already ended, as most do in a busy queue. */
   hold(call: TakeCall): void {
     if (this.#all.get(call.worker) !== call) return;
     const { clock, alarm } = this.#parts;
