@@ -53,7 +53,7 @@ export const lostJobMutants: readonly Mutant[] = [
     find: 'isStrict: settings.order === "strict",',
     replace: "isStrict: false,",
     family: "strict",
-    needs: rewinds,
+    needs: (plan) => rewinds(plan) && plan.model?.queues?.oldDeadCount !== undefined,
   },
   {
     name: "rewind-voids-earlier-leases",

@@ -1,5 +1,8 @@
 /** Planted bugs in strict order. The family `strict` finds them. */
+import type { Plan } from "../plan.ts";
 import type { Mutant } from "./mutant.ts";
+
+const hasOldDead = ({ model }: Plan): boolean => model?.queues?.oldDeadCount !== undefined;
 
 export const strictMutants: readonly Mutant[] = [
   {
@@ -33,6 +36,7 @@ export const strictMutants: readonly Mutant[] = [
     file: "src/service/queues/priority-class.ts",
     find: "yield* this.#blockedJobs.load();",
     replace: "return;",
+    needs: hasOldDead,
   },
   {
     name: "strict-dead-job-expires",
@@ -50,5 +54,6 @@ export const strictMutants: readonly Mutant[] = [
     file: "src/service/queues/blocked-jobs.ts",
     find: "if (job.chain !== undefined) this.#release(job.chain);",
     replace: "",
+    needs: hasOldDead,
   },
 ];

@@ -13,6 +13,8 @@ import type { Runs } from "./runs.ts";
 
 /** No program uses this log. Each of its queues has a page. */
 const oldLog = "old-jobs";
+/** With strict order, the last key starts with several dead jobs that block it. */
+const oldKeys = [undefined, "old", "older", "a1"];
 const pagesMax = 8;
 const oldQueues = Array.from({ length: pagesMax + 1 }, (_, nth) => `old-${nth}`);
 
@@ -59,7 +61,7 @@ export async function addOldDeadJobs(
   }
   const fill = async (log: string, names: readonly string[], length: number): Promise<void> => {
     const handle = program.handle(log);
-    const keys = Array.from({ length }, (_, nth) => (nth % 3 === 0 ? undefined : `old${nth % 5}`));
+    const keys = Array.from({ length }, (_, nth) => oldKeys[nth % oldKeys.length]);
     await addUnreadable(scene, runs, { program, handle, keys });
     const look = async (name: string): Promise<unknown> => {
       const queue = handle.api.queue(name, { ...plan.settings, from: "earliest" });

@@ -109,18 +109,6 @@ export class Rewinds {
     return undefined;
   }
 
-  /** At the limit of parked jobs, further delayed ones count as waiting. */
-  #mayLackRoom({ createdAt }: TrueQueue): boolean {
-    const { ledger, world } = this.#scene;
-    const jobs = new Set(
-      [...ledger.queues.all.values()].flatMap(({ events }) => [...events.values()]),
-    );
-    const parked = [...jobs].filter((events) =>
-      events.some((one) => one.parked && one.at <= createdAt),
-    );
-    return parked.length >= (world.plan.limits.queues?.parkedMax ?? Infinity);
-  }
-
   /** `waiting` includes active jobs. */
   #stateBefore(queue: TrueQueue, record: TrueRecord): string {
     const { atMs = 0 } = queue.rewound ?? {};
@@ -131,7 +119,7 @@ export class Rewinds {
       const dueMs = this.#runs.dueMs(record);
       if (dueMs <= atMs) return "waiting";
       const { areTrusted, slackMs } = this.#scene.world.wallClocks;
-      return areTrusted && dueMs > atMs + slackMs && !record.removed && !this.#mayLackRoom(queue)
+      return areTrusted && dueMs > atMs + slackMs && !record.removed
         ? "delayed"
         : "perhaps waiting";
     }
