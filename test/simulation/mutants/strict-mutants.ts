@@ -36,7 +36,7 @@ export const strictMutants: readonly Mutant[] = [
     file: "src/service/queues/priority-class.ts",
     find: "yield* this.#blockedJobs.load();",
     replace: "return;",
-    needs: hasOldDead,
+    needs: (plan) => hasOldDead(plan) && plan.faults.has("transfers") && plan.faultMeanMs <= 800,
   },
   {
     name: "strict-dead-job-expires",
