@@ -13,7 +13,7 @@ export interface DiskSpaceFacts {
 
 const freeSpaceAdvice =
   "Free some space outside of the data directory, or keep fewer records: find the largest " +
-  "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE.";
+  "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE --force.";
 
 export function explainDiskSpace(
   { isDiskLow, fullVoters = [] }: DiskSpaceFacts,

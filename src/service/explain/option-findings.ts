@@ -14,7 +14,7 @@ export interface OptionFacts {
 }
 
 const deleteNow =
-  "To delete records now, run proglog logs set default --retention-bytes SIZE, or " +
+  "To delete records now, run proglog logs set default --retention-bytes SIZE --force, or use " +
   "--retention-ms TIME. That overrides the option on all nodes.";
 
 export function explainOptions({ members, awaited }: OptionFacts): Finding[] {

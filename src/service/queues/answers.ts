@@ -163,7 +163,7 @@ export class Answers {
   #takenOf(call: TakeCall, jobs: readonly api.LeasedJob[]): api.Taken {
     const { queue, holders, throttle, backlog } = this.#parts;
     const { worker, receipt, sinceMs, grantedMs, renewedMs = grantedMs } = call;
-    const { attempts, tenantSeparator } = queue.settings;
+    const { attempts, tenantSeparator, results } = queue.settings;
     const leaseMs = this.#leaseMsOf(call);
     this.#close(call, jobs);
     const cancelled = holders.tellCancelled(worker).concat(receipt?.cancelled ?? []);
@@ -177,6 +177,7 @@ export class Answers {
       // A job with one attempt would be dead if it were taken ahead, and its worker died.
       ...((throttle.isOn || backlog.limitsTenants || attempts === 1) && { isLimited: true }),
       ...(typeof tenantSeparator === "string" && { hasTenants: true }),
+      ...(typeof results === "string" && { hasResults: true }),
     };
   }
 

@@ -107,3 +107,18 @@ test("a record that is older than a job without a key isn't its result", async (
   await queue.add("second");
   expect((await queue.result(1, wait)).record?.text()).toBe("second");
 });
+
+test("a running worker without results ends when its queue gets them, and starts no job", async () => {
+  const { cluster, log, queue } = await start({ attempts: 1 });
+  const ran: number[] = [];
+  const worker = queue.work((job) => ran.push(job.offset), quiet);
+  await worker.ready;
+  const other = cluster.client();
+  const results = other.log("results", { create: { keys: true }, json: true });
+  const withResults = other.log("jobs").queue("q", { results });
+  withResults.work(() => "sent", { concurrency: 0 });
+  await withResults.add("x");
+  await expect(worker.closed).rejects.toThrow("The worker lacks the option results");
+  expect(ran).toEqual([]);
+  expect(await log.queue("q").job(0)).toMatchObject({ state: "waiting", attempt: 0 });
+});
