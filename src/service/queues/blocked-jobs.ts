@@ -12,7 +12,6 @@
 import { assert } from "../../common/assert.ts";
 import { nextTurn } from "../../common/callbacks.ts";
 import type { Clock } from "../../common/clock.ts";
-import { formatFor } from "../../common/formats.ts";
 import type { DeadJob } from "../../state-machine/queues/job-pages.ts";
 import { pageOf } from "../../state-machine/queues/job-pages.ts";
 import { SortedPairs } from "../../state-machine/queues/sorted-pairs.ts";
@@ -234,7 +233,7 @@ export class BlockedJobs {
       const chain = this.#releases.get(offset)?.chain;
       const dead = chain === undefined ? undefined : jobs.parked(blocker);
       if (chain === undefined || dead === undefined) continue;
-      if (replica.state.format >= formatFor.keptJobs && jobs.canTakeOver(dead, chain)) continue;
+      if (replica.state.queues.canTakeOver(queue, dead, chain)) continue;
       let next = jobs.chains.firstOf(chain, offset + 1);
       for (
         ;

@@ -1,9 +1,9 @@
 /**
  * Indexes a queue's dead jobs by their keys' hashes, and the jobs that are parked behind them.
  *
- * The jobs with the same `after` are a **chain**, which is named by that offset. Its **head** is the
- * dead job that has taken it over, or else the job at that offset. A chain is blocked while its head
- * is dead, and **released** otherwise. Invariant: its jobs have the head's key, and higher offsets.
+ * The jobs with the same `after` are a **chain**, which is named by that offset. Its **head** is
+ * the dead job that has taken it over, or else the job at that offset. A chain is blocked while its
+ * head is dead, and **released** otherwise. Its jobs have the head's key, and higher offsets.
  */
 import type { ParkedJob } from "../../storage/checkpoint/rows.ts";
 import { SortedPairs } from "./sorted-pairs.ts";
