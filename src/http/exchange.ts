@@ -8,6 +8,7 @@
  */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 
+import { isWholeTopic, topicNameError } from "../common/api/log-description.ts";
 import { operations, waitMsOf } from "../common/api/operations.ts";
 import type { In, Name, Out } from "../common/api/operations.ts";
 import { assert } from "../common/assert.ts";
@@ -48,6 +49,7 @@ const lingerMs = 2_000;
 const appendPath = /^\/(?:[Dd]ata|logs\/[^/]+\/data|dashboard\/append)\/?$/;
 /** Health checks, and the requests of workers and cursors. They never wait behind new work. */
 const urgentPath = /^\/(?:livez|readyz|logs\/[^/]+\/(?:cursors\/.+|queues\/.+\/(?:take|settle)))$/;
+const lookupQuery = /^from=latest&limit=1&consistency=\w+$/;
 const bodyParameter = /(?:^|&)body(?:[=&]|$)/;
 
 interface ExchangeParts {
@@ -168,6 +170,11 @@ export class Exchange {
           `The log ${JSON.stringify(name)} has the id ${String(id)} now, so it isn't the log ` +
             "that the request expects.",
         );
+      }
+      if (isWholeTopic({ name, partitions })) {
+        // Clients look a log up with a read at its end, and learn its partitions from the answer.
+        if (this.isRead && lookupQuery.test(this.query)) this.logName = `${name}~0`;
+        else if (!hasId) throw topicNameError(name, partitions ?? 1);
       }
       this.#setLog(id);
       this.#partitions = partitions;

@@ -2,6 +2,7 @@
  * Finds the log that a message names by its number, and checks that the caller may use it. A
  * message without a number is about the default log.
  */
+import { listedName } from "../common/api/log-description.ts";
 import { ProglogError } from "../common/errors.ts";
 import { unknownLog } from "../replica/refusals.ts";
 import type { LogScope } from "../security/log-scope.ts";
@@ -31,7 +32,7 @@ export function recordsOf(
   scope: LogScope,
 ): LogService {
   if (log === 0) {
-    if (logName !== "" && logName !== defaultLogName) {
+    if (logName !== "" && listedName(logName) !== defaultLogName) {
       throw new ProglogError(
         "invalid-request",
         `A request with "log_name" must also have the log's id in "log".`,
@@ -43,7 +44,7 @@ export function recordsOf(
   const known = sources.logNameOf(log);
   if (logName !== "") {
     scope.check(logName);
-    if (known !== undefined && known !== logName)
+    if (known !== undefined && known !== listedName(logName))
       throw unknownLog("This id belongs to a log with a different name.");
   }
   if (!scope.isWhole) {

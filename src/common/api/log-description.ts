@@ -2,20 +2,47 @@
  * The API types that describe a log and its cursors: names, what a log holds and keeps, and how far
  * readers have got.
  */
+import { ProglogError } from "../errors.ts";
 
-/** The name of the log that is a partition of a topic. The first has the topic's own name. */
+/** The name under which a partition of a topic is stored and listed. The first has the topic's. */
 export function partitionName(topic: string, partition: number): string {
   return partition === 0 ? topic : `${topic}~${String(partition)}`;
 }
 
 /** The topic that a log belongs to: `orders` for `orders` and for `orders~2`. */
 export function topicOf(log: string): string {
-  return log.includes("~") ? log.replace(/~[1-9]\d{0,3}$/, "") : log;
+  return log.includes("~") ? log.replace(/~(?:0|[1-9]\d{0,3})$/, "") : log;
 }
 
 /** Which partition of its topic a log is: 0 for `orders`, and 2 for `orders~2`. */
 export function partitionOf(log: string): number {
   return Number(log.slice(topicOf(log).length + 1));
+}
+
+/** The name under which a log is stored and listed: `orders` for `orders~0`. */
+export function listedName(log: string): string {
+  return log.endsWith("~0") ? log.slice(0, -2) : log;
+}
+
+type NamedLog = Pick<LogDescription, "name"> & { readonly partitions?: number | undefined };
+
+/** True if the name is that of a topic with several partitions. */
+export function isWholeTopic({ name, partitions = 1 }: NamedLog): boolean {
+  return partitions > 1 && topicOf(name) === name;
+}
+
+/** The name that opens a listed log: `orders~0` for the first of several partitions. */
+export function openingName(log: NamedLog): string {
+  return isWholeTopic(log) ? `${log.name}~0` : log.name;
+}
+
+/** The refusal of a topic's name in a call that can cover only one partition. */
+export function topicNameError(topic: string, partitions: number): ProglogError {
+  const detail =
+    `The topic ${topic} has ${partitions} partitions, and this call covers only one. Name a ` +
+    `partition, from ${topic}~0 to ${topic}~${partitions - 1}. The cursors, queues and ` +
+    `schedules of ${topic} are in ${topic}~0.`;
+  return new ProglogError("invalid-request", detail, { fields: { partitions } });
 }
 
 /** The settings of a log. For retention, 0 keeps everything. */

@@ -4,7 +4,7 @@
  * The key of an erasure travels only in a body, because paths and queries end up in traces and in
  * the logs of proxies. No answer or error may repeat it.
  */
-import { partitionOf } from "../../common/api/log-description.ts";
+import { isWholeTopic } from "../../common/api/log-description.ts";
 import { removalWaitMsMax } from "../../common/api/cleaning/removal.ts";
 import type { Compaction, CompactRequest } from "../../common/api/cleaning/removal.ts";
 import { sleep } from "../../common/clock.ts";
@@ -165,7 +165,7 @@ async function compactWhole(exchange: Exchange, request: CompactRequest): Promis
   const { log } = request;
   const found = await despiteElections(exchange, async () => exchange.call("findLog", { log }));
   const first = await compactLog(exchange, { ...request, logId: request.logId ?? found.id });
-  if (found.partitions === undefined || partitionOf(log) > 0) return first;
+  if (!isWholeTopic(found)) return first;
   const topic = await despiteElections(exchange, async () => exchange.call("findTopic", { log }));
   let { bytes } = first;
   for (const partition of topic.partitions.slice(1)) {

@@ -4,6 +4,7 @@
  * If this node doesn't know the log, the log may have been deleted, or this node may not have
  * applied its creation yet. So the handle checks with the leader before it reports `unknown-log`.
  */
+import { listedName } from "../../common/api/log-description.ts";
 import type { JobFinish } from "../../common/api/queues/queues.ts";
 import type { Clock } from "../../common/clock.ts";
 import { ProglogError } from "../../common/errors.ts";
@@ -15,6 +16,7 @@ import type { CommitLog } from "../../storage/commit-log/commit-log.ts";
 import type { DamageError } from "../../storage/damage.ts";
 import type { ReadOptions } from "../api.ts";
 import type { PeerCalls } from "../peer-calls.ts";
+import { refuseTopicName } from "../topic-names.ts";
 import { waitFor } from "../waiting.ts";
 import type { JobIds, KeyGuard } from "../keys/guard.ts";
 import type { ShardChunks } from "../keys/shard-chunks.ts";
@@ -67,6 +69,13 @@ export class LogHandle {
     this.meantName = meantName;
     this.#parts = parts;
     this.#replica = parts.replica;
+    this.refuseTopicName();
+  }
+
+  /** @throws ProglogError `invalid-request` if the caller's name is that of several partitions. */
+  refuseTopicName(): void {
+    if (this.meantName === undefined || this.isOther) return;
+    refuseTopicName(this.#replica.state.logTable, this.meantName, { hasId: true });
   }
 
   /** The name of the log, if this node knows it. */
@@ -90,7 +99,8 @@ export class LogHandle {
    * cluster, where it belonged to a different log.
    */
   get isOther(): boolean {
-    return this.meantName !== undefined && this.meantName !== (this.name ?? this.meantName);
+    const { meantName, name } = this;
+    return meantName !== undefined && name !== undefined && listedName(meantName) !== name;
   }
 
   /**

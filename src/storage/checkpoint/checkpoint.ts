@@ -25,6 +25,8 @@ export interface LogRow extends GivenSettings {
   readonly retentionMs: number;
   /** Format 3, only in the first partition of a topic: the number of partitions. By default, 1. */
   readonly partitions?: number;
+  /** Set in the first partition if the topic got its second one in format 13 or later. */
+  readonly needsSuffix?: true;
   /** Format 3, only in the first partition of a topic: the settings from Kafka's clients. */
   readonly config?: Readonly<Record<string, string>>;
   /** Format 7: the number of the log whose queues have appended events to this one. */
@@ -34,7 +36,9 @@ export interface LogRow extends GivenSettings {
 }
 
 /** Those settings of the default log that an entry has set. */
-export type DefaultRetention = Partial<Omit<LogRow, "log" | "name" | "partitions" | "config">>;
+export type DefaultRetention = Partial<
+  Omit<LogRow, "log" | "name" | "partitions" | "needsSuffix" | "config">
+>;
 
 /** A log's segments, and its start and end offsets. Never changed in place. */
 export interface LogState {

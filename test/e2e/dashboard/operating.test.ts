@@ -323,7 +323,7 @@ describe("topics and groups", () => {
 
   test("a topic's changes and queues say which partitions they cover", async () => {
     await makeTopic("views", 3);
-    await stage.send("PUT", "logs/views/queues/counters", {});
+    await stage.send("PUT", "logs/views~0/queues/counters", {});
     await openAs("admin", "queues?search=views");
     await stage.shows("tbody", /Queue misses partitions/);
     await stage.press(stage.link("counters"));

@@ -224,7 +224,7 @@ test(
 
     const client = await Client.connect({ servers: cluster.nodes.map(({ rpcAddr }) => rpcAddr) });
     onTestFinished(async () => client.close());
-    const logs = [await valuesOf(client, topic), await valuesOf(client, `${topic}~1`)];
+    const logs = [await valuesOf(client, `${topic}~0`), await valuesOf(client, `${topic}~1`)];
     const numbers = Array.from({ length: count }, (_, at) => at);
     for (const [partition, values] of logs.entries()) {
       const sent = numbers.filter((at) => at % 2 === partition).map((at) => `rd-${at}`);

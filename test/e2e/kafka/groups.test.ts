@@ -135,7 +135,7 @@ test("members share a topic as they come and go, and tools see and delete their 
   expect((await admin.describeGroups([groupId])).groups).toMatchObject([{ state: "Empty" }]);
   await admin.deleteGroups([groupId]);
   expect((await admin.describeGroups([groupId])).groups).toMatchObject([{ state: "Dead" }]);
-  expect(await client.log(topic).cursors()).toEqual([]);
+  expect(await client.log(`${topic}~0`).cursors()).toEqual([]);
 });
 
 test("a group's offsets are cursors, which show its lag, can be reset, and are backed up", async () => {
@@ -148,7 +148,7 @@ test("a group's offsets are cursors, which show its lag, can be reset, and are b
   const log = ["--log", `${topic}~1`];
   const shown = await proglog("cursors", ...log, "--json");
   expect(shown).toMatch(/"name": ?"my~20group~2F(~C3~A9){120}".*"offset": ?1,\s*"lag": ?2/s);
-  await proglog("cursors", "set", name, "2", "--reset", "--log", topic);
+  await proglog("cursors", "set", name, "2", "--reset", "--log", `${topic}~0`);
   const address = `${cluster.node(0).httpUrl}/logs/${topic}~1/cursors/${name}`;
   expect((await fetch(address, { method: "DELETE" })).status).toBe(204);
   expect(await offsetsOf(groupId, topic)).toEqual(["2", "-1", "100"]);

@@ -246,7 +246,7 @@ print(count)`,
   }
   writeFileSync(stopFile, "");
   const count = Number(await producing);
-  for (const [partition, name] of [topic, `${topic}~1`].entries()) {
+  for (const [partition, name] of [`${topic}~0`, `${topic}~1`].entries()) {
     const values = (await all(client.log(name).consume())).map((record) => Number(record.text()));
     expect(values).toEqual(Array.from({ length: count / 2 }, (_, at) => 2 * at + partition));
   }

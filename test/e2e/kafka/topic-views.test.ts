@@ -104,14 +104,12 @@ test("a group shows its members, refuses a reset while it has them, and then fol
   await until("the records again", async () => (count === 9 ? true : undefined));
 
   for (const url of [gateway.httpUrl, follower?.httpUrl ?? ""]) {
-    const warnings: string[] = [];
-    const onWarning = (message: string): number => warnings.push(message);
-    const client = new HttpClient({ servers: [url], token: clicksToken, onWarning });
+    const client = new HttpClient({ servers: [url], token: clicksToken });
     onTestFinished(async () => client.close());
     const offsets: number[] = [];
-    for await (const { offset } of client.log("clicks").consume()) offsets.push(offset);
-    await client.log("clicks").queue("q", { create: true }).status();
+    for await (const { offset } of client.log("clicks~0").consume()) offsets.push(offset);
+    await client.log("clicks~0").queue("q", { create: true }).status();
     expect(offsets).toEqual([0, 1, 2]);
-    expect(warnings).toEqual([expect.stringContaining("only partition 0")]);
+    await expect(client.log("clicks").consume().next()).rejects.toThrow("clicks~0");
   }
 });

@@ -17,7 +17,7 @@ import { scheduleFields } from "../../../client/core/apply/schedule-fields.ts";
 import type { SpecChange } from "../../../client/core/apply/spec.ts";
 import { hasCode } from "../../../client/core/errors.ts";
 import { partsOf } from "../../../client/core/log-base.ts";
-import { topicOf } from "../../../common/api/log-description.ts";
+import { isWholeTopic, openingName, topicOf } from "../../../common/api/log-description.ts";
 import { settingNames } from "../../../common/api/log-settings.ts";
 import { optionalQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.ts";
 import { mapConcurrent } from "../../../common/map-concurrent.ts";
@@ -39,9 +39,12 @@ export async function describe(session: Session, isJson: boolean): Promise<numbe
   const written = (fields: Entries): object =>
     Object.fromEntries(isJson ? fields : fields.map(([name, one]) => [name, withUnit(name, one)]));
   const [allQueues, allLogs] = [await stored.queues(), await stored.logs()];
-  const listed = (await mapConcurrent(allLogs, async (log) => stored.schedules(log))).flat();
-  const allSchedules = await mapConcurrent(listed, async ({ log, name }) => {
-    const schedule = await stored.schedule(log, name);
+  const listed = await mapConcurrent(allLogs, async (log) =>
+    (await stored.schedules(log)).map(({ name }) => ({ of: log, name })),
+  );
+  const allSchedules = await mapConcurrent(listed.flat(), async ({ of, name }) => {
+    const log = of.name;
+    const schedule = await stored.schedule(openingName(of), name);
     return schedule ? { log, name, fields: Object.entries(scheduleFields(name, schedule)) } : [];
   });
   const [queuesByLog, schedulesByLog] = [byLog(allQueues), byLog(allSchedules.flat())];
@@ -55,9 +58,12 @@ export async function describe(session: Session, isJson: boolean): Promise<numbe
     const schedules = (schedulesByLog.get(log.name) ?? []).map(
       (one) => [one.name, written(one.fields)] as const,
     );
-    if (queues.length > 0) fields.push(["queues", Object.fromEntries(queues)]);
-    if (schedules.length > 0) fields.push(["schedules", Object.fromEntries(schedules)]);
+    // The settings are those of the whole topic, but each partition has its own queues.
+    const own = isWholeTopic(log) ? [] : fields;
+    if (queues.length > 0) own.push(["queues", Object.fromEntries(queues)]);
+    if (schedules.length > 0) own.push(["schedules", Object.fromEntries(schedules)]);
     if (fields.length > 0) logs.push([log.name, written(fields)]);
+    if (own !== fields && own.length > 0) logs.push([openingName(log), written(own)]);
     if (!isPartition && log.partitions !== undefined) {
       const remedy = "In another cluster, create it with a Kafka client before you apply this.";
       complain(`The topic ${log.name} has ${log.partitions} partitions. ${remedy}`);

@@ -10,7 +10,7 @@ import type { Argv } from "yargs";
 import { formatDuration } from "../../../common/text/duration.ts";
 import { UsageError } from "../../../common/usage-error.ts";
 import type { Calls } from "../../../client/core/calls.ts";
-import { partitionOf } from "../../../common/api/log-description.ts";
+import { partitionOf, topicOf } from "../../../common/api/log-description.ts";
 import type { LogDescription } from "../../../common/api/log-description.ts";
 import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
 import type { Erasure } from "../../../common/api/cleaning/removal.ts";
@@ -129,7 +129,7 @@ function notesOn(log: LogDescription): string[] {
     tombstoneMs === 0 ? [] : [`${stays} (--tombstone-ms). The erasure isn't done before then.`];
   if (partitions === undefined) return notes;
   const covers =
-    partitionOf(name) === 0
+    topicOf(name) === name
       ? `This covers all ${partitions} partitions of the topic ${name}.`
       : `This covers only partition ${partitionOf(name)}. Name the topic to cover all.`;
   return [covers, ...notes];

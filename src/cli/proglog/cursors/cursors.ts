@@ -17,7 +17,6 @@ import type { ProglogCommand, RunCommand, Session } from "../command.ts";
 import { noneIfForbidden } from "../command.ts";
 import { exitCodes } from "../exit-codes.ts";
 import { isOn, logAdvice, logFlag } from "../flags.ts";
-import { notePartition } from "../kafka/partition-notes.ts";
 import { escapeLine } from "../queues/lines.ts";
 import { logsWithHoles } from "../records/partitions.ts";
 import { bounded, boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.ts";
@@ -119,7 +118,6 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       await log.deleteCursor(action.name, limits);
       if (!isJsonPrinted) await output.line(`deleted ${action.name}`);
     }
-    if (action.type !== "list" || !action.isAll) await notePartition(session, groupsAdvice);
     return exitCodes.done;
   };
 }

@@ -13,7 +13,6 @@ import type { ProglogCommand, Session } from "../command.ts";
 import { exitCodes } from "../exit-codes.ts";
 import { filterOf, integerOf, isOn, logFlag, textFlag, textOf } from "../flags.ts";
 import { logRecordOf } from "../records/consume.ts";
-import { warnOfPartitions } from "../records/partitions.ts";
 import { lineOf } from "../records/record-line.ts";
 
 interface KeysPlan extends Pick<ListKeysOptions, "keyPrefix" | "after" | "reverse"> {
@@ -55,10 +54,6 @@ export const keysCommand: ProglogCommand = {
 async function printKeys({ limit, isJson, ...range }: KeysPlan, session: Session): Promise<number> {
   const { client, logName, timeoutMs, stopping: signal, output } = session;
   const log = client.log(logName);
-  await warnOfPartitions(
-    session,
-    `This lists only the first. For the next, use --log ${logName}~1.`,
-  );
   let { after } = range;
   for (let left = limit; left > 0 && after !== null && !output.gone.aborted;) {
     const options = { ...range, after, limit: Math.min(left, pageLimit.maximum) };

@@ -3,6 +3,7 @@
  * topic. It prints what has been given up even if it fails later.
  */
 import type { DamageReport } from "../../../common/api/damage.ts";
+import { openingName } from "../../../common/api/log-description.ts";
 import type { Session } from "../command.ts";
 import { exitCodes } from "../exit-codes.ts";
 import { Progress } from "../progress.ts";
@@ -17,7 +18,8 @@ export async function acceptDamage(
   session: Session,
 ): Promise<number> {
   let hasKept = false;
-  for (const log of logs) {
+  for (const name of logs) {
+    const log = openingName({ name, partitions: logs.length });
     if ((await search(log, flags, session)).kept.length > 0) hasKept = true;
   }
   if (!hasKept) return exitCodes.done;

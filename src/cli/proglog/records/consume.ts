@@ -37,7 +37,7 @@ import { Progress } from "../progress.ts";
 import { cursorBatchMax, CursorOutput } from "../cursors/output.ts";
 import { byArrival, byTime } from "./merge.ts";
 import type { Found } from "./merge.ts";
-import { logsWithHoles, partitionsOf, warnOfPartitions } from "./partitions.ts";
+import { logsWithHoles, partitionsOf } from "./partitions.ts";
 import {
   bounded,
   boundForms,
@@ -423,10 +423,7 @@ async function rangesOf(
     });
   }
   const waitMs = needsEnd && consistency !== "local" ? timeoutMs : leaderlessMs;
-  if (topic === undefined) {
-    const advice = `This reads only partition 0; --topic ${logName} reads all of them.`;
-    await warnOfPartitions({ ...session, timeoutMs: waitMs }, advice);
-  } else if (names.length > 1) {
+  if (topic !== undefined && names.length > 1) {
     context.complain(`Reading all ${names.length} partitions of the topic ${topic}.`);
   }
   const isCounted = search !== undefined && cursor === undefined && !follow;

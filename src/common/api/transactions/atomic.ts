@@ -5,6 +5,7 @@
 import { ProglogError } from "../../errors.ts";
 import { keyConditionsMax } from "../keys/keys.ts";
 import type { KeyCondition } from "../keys/keys.ts";
+import { listedName } from "../log-description.ts";
 import type { CursorMove } from "../log-description.ts";
 import type { JobFinish } from "../queues/queues.ts";
 
@@ -105,11 +106,11 @@ export function checkTogether(parts: readonly RequestPart<unknown>[]): void {
   const names = new Set<string>();
   let keyCount = 0;
   for (const [part, { log, ifUnchanged }] of parts.entries()) {
-    if (names.has(log)) {
+    if (names.has(listedName(log))) {
       const detail = "An earlier part has the same log. Put all its records into one part.";
       throw inPart(invalid(detail, "log"), { part, log });
     }
-    names.add(log);
+    names.add(listedName(log));
     keyCount += ifUnchanged?.length ?? 0;
     if (keyCount <= keyConditionsMax) continue;
     const detail = `All parts together may have at most ${keyConditionsMax} keys to check.`;

@@ -24,7 +24,7 @@ let dataDir: string;
 let node: EmbeddedNode;
 /** When each record of the topic `orders` was appended. Record n has the value `vn`. */
 const times: string[] = [];
-const logs = ["orders", "orders~1", "orders~2"];
+const logs = ["orders~0", "orders~1", "orders~2"];
 const partitions = [2, 0, 1, 2, 1, 0];
 
 beforeAll(async () => {
@@ -60,7 +60,6 @@ async function run(line: string, parts: Partial<ProglogContext> = {}): Promise<E
 }
 
 const all = "Reading all 3 partitions of the topic orders.";
-const first = expect.stringMatching(/^The topic orders has 3 partitions.* partition 0/) as string;
 
 test.each([
   ["--contains o", "one two four", []],
@@ -78,7 +77,7 @@ test.each([
   ["--topic orders --from 2,1,0", "v0 v3 v4", [all]],
   ["--topic orders --key k1", "v2 v4", [all]],
   ["--topic orders --contains k1", "", [all, "None of 6 records matches."]],
-  ["--log orders --key k1", "", [first, "None of 2 records matches."]],
+  ["--log orders~0 --key k1", "", ["None of 2 records matches."]],
   ["--log orders~1 --key-prefix k", "v2 v4", []],
 ])("consume %s prints %j", async (flags, values, complaints) => {
   const { printed, ...ended } = await run(`consume ${flags}`);
@@ -87,6 +86,7 @@ test.each([
 });
 
 test.each([
+  ["--log orders", exitCodes.couldNot, "orders~0"],
   ["--topic none", exitCodes.couldNot, "no topic"],
   ["--topic orders~1", exitCodes.usage, "is a partition"],
   ["--topic orders --from 1,2", exitCodes.usage, "each of the 3 partitions"],
@@ -99,13 +99,13 @@ test.each([
   expect(await run(`consume ${flags}`)).toEqual({ code, complaints, printed: "" });
 });
 
-test("the JSON of a topic's record names its partition, and produce names its own", async () => {
+test("the JSON of a topic's record names its partition, and produce needs one", async () => {
   const lines = (await run("consume --topic orders --json")).printed.trim().split("\n");
   expect(lines.map((line) => (JSON.parse(line) as { partition: number }).partition)).toEqual(
     partitions,
   );
   expect((await run("produce --log live old")).complaints).toEqual([
-    expect.stringContaining("3 partitions. These records go to partition 0"),
+    expect.stringContaining("Name a partition, from live~0"),
   ]);
 });
 
@@ -174,7 +174,7 @@ test("a topic is followed in all its partitions", async () => {
 });
 
 test("a search that is stopped says how to continue, without a gap or a repeat", async () => {
-  for (const name of ["long", "long~2", "long~1", "long"]) {
+  for (const name of ["long~0", "long~2", "long~1", "long~0"]) {
     const values = Array.from({ length: 1000 }, (_, at) => `${at % 2}x ${name} ${at}`.padEnd(200));
     await node.client.log(name).produceBatch(values);
   }
@@ -199,7 +199,7 @@ test.each([
   ["/Data?contains=o&to=3", ["one", "two"], { to: 3, next: 3, done: true, endOffset: 4 }],
   ["/Data?from=-3&to=-1", ["two", "three"], { from: 1, to: 3, next: 3, done: true }],
   ["/Data?contains=o&from=9", [], { from: 9, to: 9, done: true }],
-  ["/logs/orders/data?key=k0&scan=true&to=timestamp:T5", ["v1"], { to: 1, done: true }],
+  ["/logs/orders~0/data?key=k0&scan=true&to=timestamp:T5", ["v1"], { to: 1, done: true }],
 ])("%s has %j, as a page and as a stream", async (path, values, progress) => {
   const query = path.replace("T5", times[5] ?? "");
   const messages = values.map((message) => ({ message }));
@@ -231,7 +231,7 @@ test("the client for browsers searches too", async () => {
   const client = new HttpClient({ servers: [`http://${node.httpAddr}`] });
   const found: unknown[] = [];
   for await (const { message } of client.consume({ contains: "t" })) found.push(message);
-  const byKey = client.log("orders").consume({ key: "k0", scan: true });
+  const byKey = client.log("orders~0").consume({ key: "k0", scan: true });
   for await (const { message } of byKey) found.push(message);
   void client.close();
   expect(found).toEqual(["two", "three", "v1", "v5"]);

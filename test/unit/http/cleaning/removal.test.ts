@@ -91,12 +91,12 @@ describe.each(["follower", "gateway"])("through a %s", (server) => {
     await expectProblem(await send(server, `POST ${path}/compaction`), 409, "unsafe-change");
     const settings = { compact: true, compactAfterMs: 0, tombstoneMs: 5000 };
     expect(await jsonOf(await send(server, `PUT ${path}`, settings))).toMatchObject(settings);
-    for (const log of [path, `${path}~1`]) {
+    for (const log of [`${path}~0`, `${path}~1`]) {
       await send("leader", `POST ${log}/data`, { key: "k", messages: ["a", "b", "c"] });
     }
     const pass = await jsonOf(await send(server, `POST ${path}/compaction`));
     expect(pass).toMatchObject({ offset: 3, isDone: true, progress: 1 });
-    for (const log of [path, `${path}~1`]) {
+    for (const log of [`${path}~0`, `${path}~1`]) {
       const page = await jsonOf(await send("leader", `GET ${log}/data`));
       expect(page["messages"]).toMatchObject([{ offset: 2 }]);
     }

@@ -16,6 +16,7 @@ import { surroundingsOf } from "../run-with.ts";
 let cluster: TestCluster;
 const quiet = { onWarning: () => undefined };
 const partitions = [0, 1, 2].map((partition) => partitionName("clicks", partition));
+const openingNames = [0, 1, 2].map((partition) => `clicks~${partition}`);
 
 beforeEach(async () => {
   cluster = await TestCluster.start({ nodes: 3, seed: 1 });
@@ -45,7 +46,8 @@ async function done<T>(call: Promise<T>): Promise<T> {
 
 async function fill(count: number): Promise<void> {
   const client = cluster.client();
-  for (const log of partitions) await client.log(log).produceBatch(Array<string>(count).fill("x"));
+  for (const log of openingNames)
+    await client.log(log).produceBatch(Array<string>(count).fill("x"));
 }
 
 async function commit(group: string, logs = partitions, offset = 0): Promise<void> {
@@ -236,10 +238,6 @@ test("without a Kafka port, stored members count until their sessions would end"
 });
 
 test.each([
-  ["cursors --log clicks", "only partition 0 of the topic clicks, which has 3"],
-  ["cursors set c 0 --log clicks", "only partition 0"],
-  ["queues set q --log clicks", "the logs clicks~1 to clicks~2"],
-  ["schedules set s x --every 1h --log clicks", "only partition 0"],
   ["logs", "proglog topics"],
   ["logs set clicks --keys", "all 3 partitions"],
   ["logs delete clicks", "all 3 partitions"],
@@ -250,7 +248,7 @@ test.each([
 
 test("a queue on the first partition is named until every partition has it", async () => {
   const partial = async () => (await findings()).filter((one) => one.startsWith("queue-on-"));
-  for (const log of partitions) {
+  for (const log of openingNames) {
     await run("queues", "set", "q", "--log", log);
     const count = log === "clicks~2" ? 0 : 1;
     expect(await partial()).toEqual(Array(count).fill(expect.stringContaining("queue clicks/q")));
@@ -258,18 +256,21 @@ test("a queue on the first partition is named until every partition has it", asy
   }
 });
 
-test.each(["loop", "table", "queue"])("a %s on the first partition warns once", async (kind) => {
-  const use = async (...names: string[]): Promise<string[]> => {
-    const warnings: string[] = [];
-    const client = cluster.client({ onWarning: (message) => warnings.push(message) });
-    for (const log of names.map((name) => client.log(name))) {
-      await log.produce("x");
-      if (kind === "loop") await log.consume({ limit: 1 }).next();
-      else if (kind === "table") await (await log.table()).close();
-      else await log.queue("q", { create: true }).status();
-    }
-    return warnings;
-  };
-  expect(await use("clicks", "clicks")).toEqual([expect.stringContaining("with 3 partitions")]);
-  expect(await use("clicks", "clicks~1", "default")).toEqual([]);
+test.each(["cursors", "cursors set c 0", "queues set q", "schedules set s x --every 1h"])(
+  "%s needs the name of a partition",
+  async (line) => {
+    expect(await run(...line.split(" "), "--log=clicks")).toMatchObject({
+      code: exitCodes.couldNot,
+      complaints: [expect.stringContaining("from clicks~0 to clicks~2")],
+    });
+    expect((await run(...line.split(" "), "--log=clicks~0")).code).toBe(exitCodes.done);
+  },
+);
+
+test("a description has the queues of the first partition under its own name", async () => {
+  await run("queues", "set", "q", "--log=clicks~0");
+  await run("schedules", "set", "s", "x", "--every=1h", "--log=clicks~0");
+  const { logs } = JSON.parse((await run("describe", "--json")).printed) as { logs: object };
+  expect(logs).toMatchObject({ "clicks~0": { queues: { q: {} }, schedules: { s: {} } } });
+  expect(logs).not.toHaveProperty("clicks.queues");
 });

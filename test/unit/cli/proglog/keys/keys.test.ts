@@ -67,7 +67,7 @@ test.each([
   expect(complaints.join()).toMatch(complaint);
 });
 
-test("says that it covers only the first partition of a topic", async () => {
+test("refuses the name of a topic with several partitions", async () => {
   const limits = { retentionBytes: 0, retentionMs: 0 };
   const topic = { log: "orders", partitions: 2, config: {}, ...limits, isTrial: false };
   let isCreated = false;
@@ -75,5 +75,5 @@ test("says that it covers only the first partition of a topic", async () => {
   await Promise.all([creating.finally(() => (isCreated = true)), cluster.until(() => isCreated)]);
   await run("logs set orders --keys");
   const { code, complaints } = await run("keys --log orders");
-  expect([code, complaints.join()]).toEqual([0, expect.stringContaining("--log orders~1")]);
+  expect([code, complaints.join()]).toEqual([1, expect.stringContaining("orders~0")]);
 });
