@@ -26,6 +26,11 @@ export interface LogAnswers {
   readonly cursors: readonly Answer[];
 }
 
+/** A topic from before format 13 still takes its name together with an id. */
+function idOf(log: Answer, parameter = "logId"): string {
+  return log["partitions"] === undefined ? "" : `?${parameter}=${String(log["id"])}`;
+}
+
 /** The description, the records and the cursors of each log, by its name. */
 export async function everything(httpAddr: string): Promise<Record<string, LogAnswers>> {
   const list = async (path: string, field: string): Promise<Answer[]> =>
@@ -33,8 +38,12 @@ export async function everything(httpAddr: string): Promise<Record<string, LogAn
   const all: Record<string, LogAnswers> = {};
   for (const log of await list("/logs", "logs")) {
     const name = String(log["name"]);
-    const records = await list(`/logs/${name}/data`, "messages");
-    all[name] = { log, records, cursors: await list(`/logs/${name}/cursors`, "cursors") };
+    const records = await list(`/logs/${name}/data${idOf(log, "id")}`, "messages");
+    all[name] = {
+      log,
+      records,
+      cursors: await list(`/logs/${name}/cursors${idOf(log)}`, "cursors"),
+    };
   }
   return all;
 }
@@ -50,10 +59,11 @@ export async function queuesOf(httpAddr: string): Promise<Record<string, QueueAn
   const all: Record<string, QueueAnswers> = {};
   for (const listed of (await ask(httpAddr, "GET /queues"))["queues"] as Answer[]) {
     const path = `/logs/${String(listed["log"])}/queues/${String(listed["name"])}`;
+    const id = `?id=${String(listed["id"])}`;
     const jobs = async (state: string): Promise<Answer[]> =>
-      (await ask(httpAddr, `GET ${path}/${state}`))["jobs"] as Answer[];
+      (await ask(httpAddr, `GET ${path}/${state}${id}`))["jobs"] as Answer[];
     const [dead, delayed] = [await jobs("dead"), await jobs("delayed")];
-    all[path] = { queue: await ask(httpAddr, `GET ${path}`), dead, delayed };
+    all[path] = { queue: await ask(httpAddr, `GET ${path}${id}`), dead, delayed };
   }
   return all;
 }
@@ -80,7 +90,7 @@ export async function listsOf(
   const all: Record<string, Answer[]> = {};
   for (const log of (await ask(httpAddr, "GET /logs"))["logs"] as Answer[]) {
     const name = String(log["name"]);
-    all[name] = (await ask(httpAddr, `GET /logs/${name}/${kind}`))[kind] as Answer[];
+    all[name] = (await ask(httpAddr, `GET /logs/${name}/${kind}${idOf(log)}`))[kind] as Answer[];
   }
   return all;
 }

@@ -52,7 +52,7 @@ test.each(["data", "restored"])("the directory %s has everything", async (name) 
     const described = await admin.describeConfigs({ includeSynonyms: false, resources: [wanted] });
     expect(described.resources[0]?.configEntries).toMatchObject([{ configValue: "compact" }]);
     // The job becomes due a year after the data was written.
-    const queue = await ask(node.httpAddr, `GET /logs/${topic}/queues/senders`);
+    const queue = await ask(node.httpAddr, `GET /logs/${topic}~0/queues/senders`);
     expect(Number(queue["waiting"]) + Number(queue["delayed"])).toBe(1);
   }
 });

@@ -26,7 +26,7 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
   "unknown-queue": "Run proglog queues to see them, and name the log with --log.",
   "unknown-schedule": "Run proglog schedules to see them, and name the log with --log.",
   "keys-not-kept": "Run proglog logs set NAME --keys.",
-  "cursor-taken": "consume --cursor waits until the cursor is free, and --shared joins a group.",
+  "cursor-taken": "consume --cursor --follow waits for the cursor, and --shared joins a group.",
   "disk-full": "To keep fewer records, run proglog logs set NAME --retention-bytes SIZE --force.",
   overloaded: "Try again later, or send less at once.",
 };

@@ -14,7 +14,7 @@ import { lessSafeSettings, settingsText } from "../../common/api/safer-settings.
 import { UsageError } from "../../common/usage-error.ts";
 import type { Client } from "../../client/client.ts";
 import type { CallOptions as AdminOptions } from "../../client/core/calls.ts";
-import { topicOf } from "../../common/api/log-description.ts";
+import { listedName, topicOf } from "../../common/api/log-description.ts";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.ts";
 import { ProglogError } from "../../common/errors.ts";
 import type { SplitArguments } from "../proglog-node/node-flags.ts";
@@ -172,12 +172,15 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
         context.complain("Some logs are partitions. For whole topics, run proglog topics.");
       }
     } else if (action.type === "show") {
-      const log = named(await client.logs({ ...limits, prefix: action.name }), action.name);
+      const log = named(
+        await client.logs({ ...limits, prefix: listedName(action.name) }),
+        action.name,
+      );
       const lines = isJsonPrinted ? [JSON.stringify(log)] : oneLogLines(log);
       for (const line of lines) await output.line(line);
     } else if (action.type === "accept-damage") {
       const { name, dryRun, force } = action;
-      const covered = coveredBy(await client.logs({ ...limits, prefix: name }), name);
+      const covered = coveredBy(await client.logs({ ...limits, prefix: listedName(name) }), name);
       const names = covered.map((log) => log.name);
       return acceptDamage(names, { dryRun, force, isJsonPrinted }, session);
     } else if (action.type === "compact") {
@@ -207,8 +210,8 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
 
 /** @throws ProglogError `unknown-log` */
 function named(logs: readonly LogDescription[], name: string): LogDescription {
-  const log = logs.find((one) => one.name === name);
-  if (log !== undefined) return log;
+  const log = logs.find((one) => one.name === listedName(name));
+  if (log !== undefined) return { ...log, name };
   throw new ProglogError("unknown-log", `There is no log ${JSON.stringify(name)}.`);
 }
 
@@ -221,7 +224,7 @@ function coveredBy(logs: readonly LogDescription[], name: string): LogDescriptio
 /** A pass may take hours. So `--timeout` limits each answer of the cluster, not the whole wait. */
 async function compact(name: string, isJsonPrinted: boolean, session: Session): Promise<void> {
   const { client, timeoutMs, stopping: signal, output, context } = session;
-  const logs = await client.logs({ timeoutMs, signal, prefix: name });
+  const logs = await client.logs({ timeoutMs, signal, prefix: listedName(name) });
   const log = named(logs, name);
   const covered = coveredBy(logs, name);
   let share: number | undefined;

@@ -7,7 +7,6 @@
  * Only recently opened logs are kept alive here. Any other lives while its lookup is reachable:
  * from the program's objects, from a pending call, or through `LogLookup.retain`.
  */
-import { topicOf } from "../../common/api/log-description.ts";
 import type {
   CursorDescription,
   LogDescription,
@@ -96,8 +95,6 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   #recentMax = recentLogsMax;
   /** The names that have left `#recent`, oldest first, with the option `create` if it's unused. */
   readonly #evicted = new Map<string, LogSettings | undefined>();
-  /** The topics of which the program has opened a further partition. */
-  readonly #partitioned = new Set<string>();
 
   /** @param log The default log, whose lookup is `lookup`. */
   constructor(log: Log, lookup: LogLookup, make: (lookup: LogLookup) => Log) {
@@ -155,20 +152,11 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     if (known === undefined) {
       const lookup = new LogLookup(name, this.#calls);
       known = this.#add({ lookup, log: this.#make(lookup) });
-      this.#notePartitions(name);
     }
     this.#noteReturn(known.lookup, isNew);
     this.#noteUse(known.lookup);
     if (settings !== undefined) known.lookup.allowCreation(settings);
     return values === undefined ? known.log : new TypedView(known.log, values);
-  }
-
-  /** A program that opens a further partition of a topic needs no warning about the first. */
-  #notePartitions(name: string): void {
-    const topic = topicOf(name);
-    if (topic !== name) this.#partitioned.add(topic);
-    const first = this.#open.get(topic)?.lookup;
-    if (first !== undefined && this.#partitioned.has(topic)) first.knowsOfPartitions = true;
   }
 
   async list(options: ListLogsOptions): Promise<LogDescription[]> {
@@ -233,7 +221,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
       const note = this.beginChange({ isDeleted: true });
       // With the log's id, a request that arrives late can't delete a later log. The lookup also
       // finds a server that answers, because an unanswered deletion can't be repeated.
-      const logId = await beforeChange(lookup.find(limits));
+      const logId = await beforeChange(lookup.find(limits, "linearizable", "topic"));
       await this.#calls.ask("deleteLog", { log: name, logId }, limits);
       note({ name, id: logId });
     });

@@ -48,7 +48,9 @@ const show = jsonRoute({
   operation: "findLog",
   operationId: "showLog",
   summary: "Describe a log",
-  description: "A topic's name stands for its partition 0 here, and in all routes below this one.",
+  description:
+    "A topic's name describes its partition 0. If the topic has several, the routes for " +
+    "records, cursors, queues and schedules need the name of one, such as orders~0.",
   responses: { 200: { description: "The log", content: json(schema("Log")) } },
   problems: ["unknown-log", "cannot-confirm"],
   answer: async (exchange, _, log = "") => [200, await exchange.call("findLog", { log })],

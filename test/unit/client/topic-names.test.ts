@@ -70,7 +70,8 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
       async (name: string) => client.log(name).queue("q").status(),
       async (name: string) => client.log(name).schedule("s", { everyMs: 3_600_000 }, "run"),
       async (name: string) => client.transaction((tx) => tx.produce(client.log(name), "paid")),
-      async (name: string) => client.apply({ logs: { [name]: { queues: { more: { from: "latest" } } } } }),
+      async (name: string) =>
+        client.apply({ logs: { [name]: { queues: { more: { from: "latest" } } } } }),
     ]) {
       await expect(call(topic), String(call)).rejects.toMatchObject(refusal);
       await call(`${topic}~0`);
@@ -89,7 +90,7 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await ends()).toEqual([2, 1]);
     expect(await client.log(topic).erasures()).toHaveLength(2);
     await expect(client.log(topic).endOffset()).rejects.toMatchObject(refusal);
-    await client.createLog(topic, { compact: true });
+    await client.createLog(topic, { compact: true, force: true });
     await client.log(topic).compact();
     await expect(client.deleteLog(`${topic}~0`)).rejects.toMatchObject({ code: refusal.code });
     await client.deleteLog(topic);
@@ -101,13 +102,13 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     await log.produce("first");
     const records = log.consume({ cursor: "billing", follow: true });
     const { value: record } = await records.next();
+    await record?.commit();
     const done = Promise.withResolvers<undefined>();
     const handle = vi.fn(async () => done.promise);
     const worker = log.queue("q").work(handle, { onError: () => undefined });
     await vi.waitUntil(() => handle.mock.calls.length > 0, 10_000);
     const ends = Promise.allSettled([records.next(), worker.closed]);
     await grow(topic);
-    await record?.commit();
     done.resolve(undefined);
     await expect(log.produce("second")).rejects.toMatchObject(refusal);
     expect(await ends).toMatchObject([{ reason: refusal }, { reason: refusal }]);

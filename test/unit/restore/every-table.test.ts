@@ -169,7 +169,7 @@ test.each([
   await heir.cluster.node("n1").stop();
   await heir.cluster.node("n1").restart();
 
-  const repeat = heir.cluster.client().log("old").produce("job", { idempotencyKey: "old 2" });
+  const repeat = heir.cluster.client().log("old~0").produce("job", { idempotencyKey: "old 2" });
   expect(await repeat).toMatchObject({ offset: 1, duplicate: true });
 
   const state = await stateOf(heir);

@@ -1,6 +1,6 @@
 /**
- * Tells the user if a command has covered only the first partition of a topic, because that
- * partition's log has the topic's name. A note never changes the output or the exit code.
+ * Tells the user if a queue covers only the first partition of a topic, because lists show that
+ * partition under the topic's name. A note never changes the output or the exit code.
  */
 import { partitionName, topicOf } from "../../../common/api/log-description.ts";
 import type { LogDescription } from "../../../common/api/log-description.ts";
@@ -39,15 +39,6 @@ function othersText(topic: string, count: number): string {
   return count === 2
     ? `The other is the log ${last}.`
     : `The others are the logs ${topic}~1 to ${last}.`;
-}
-
-/** Call this after a command has used the log of `--log`. */
-export async function notePartition(session: Session, advice = ""): Promise<void> {
-  const { logName: log, context } = session;
-  const count = mayHaveOthers(log) ? ((await countsOf(session, log)).get(log) ?? 1) : 1;
-  if (count === 1) return;
-  const what = `This covers only partition 0 of the topic ${log}, which has ${count}.`;
-  context.complain(`${what} ${othersText(log, count)} ${advice}`.trimEnd());
 }
 
 /** Call this after a command has listed the queues of all logs. */

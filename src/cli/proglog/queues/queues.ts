@@ -31,7 +31,7 @@ import {
 import { jobsToDrop } from "../deletion.ts";
 import { showHistory, showJob } from "./job-details.ts";
 import type { Print } from "./job-details.ts";
-import { notePartition, noteQueues } from "../kafka/partition-notes.ts";
+import { noteQueues } from "../kafka/partition-notes.ts";
 import { boundsOf } from "../records/ranges.ts";
 import { escapeLine, finishedLine, jobJson, jobLine, queueLines, statusLines } from "./lines.ts";
 import { queueSettingFlags, settingsOf } from "./flags.ts";
@@ -127,7 +127,6 @@ export const queuesCommand: ProglogCommand = {
         await listAll(plan, session, print);
       } else {
         await run(plan, session, print);
-        await notePartition(session);
       }
       return exitCodes.done;
     };

@@ -36,7 +36,6 @@ import {
   textsOf,
 } from "../flags.ts";
 import { isJson } from "../json-lines.ts";
-import { notePartition } from "../kafka/partition-notes.ts";
 import { escapeLine, valueText } from "./lines.ts";
 import { tableLines } from "../table.ts";
 
@@ -90,7 +89,6 @@ export const schedulesCommand: ProglogCommand = {
       for (const line of isOn(split, "json") ? [JSON.stringify(result)] : lines) {
         await session.output.line(escapeLine(line));
       }
-      if (!isOn(split, "all")) await notePartition(session);
       return exitCodes.done;
     };
   },

@@ -75,7 +75,7 @@ export async function compactLog(log: LogLookup, options: CompactOptions): Promi
 async function startPasses(log: LogLookup, limits: () => Deadline): Promise<[Pass, ...Pass[]]> {
   const { calls, name } = log;
   const start = async (partition: LogLookup): Promise<Pass> => {
-    const place = await beforeChange(partition.place(limits()));
+    const place = await beforeChange(partition.place(limits(), "topic"));
     return { place, state: await poll(calls, { ...place, waitMs: 0 }, limits()) };
   };
   const passes: [Pass, ...Pass[]] = [await start(log)];
@@ -121,14 +121,15 @@ export async function eraseKey(
   const erase = async (limits: Deadline): Promise<Erasure> => {
     // The caller may change the bytes between tries.
     const key = isBytes(given) ? new Uint8Array(given) : checkKey(given);
-    return log.calls.ask("erase", { ...(await beforeChange(log.place(limits))), key }, limits);
+    const place = await beforeChange(log.place(limits, "topic"));
+    return log.calls.ask("erase", { ...place, key }, limits);
   };
   return log.change(options, [], erase);
 }
 
 export async function listErasures(log: LogLookup, options: CallOptions): Promise<Erasure[]> {
   const list = async (limits: Deadline): Promise<Erasure[]> => {
-    const place = await log.place(limits);
+    const place = await log.place(limits, "topic");
     const erasures: Erasure[] = [];
     for (let from: number | null | undefined; from !== null;) {
       const page: ErasuresPage = await log.calls.ask("listErasures", { ...place, from }, limits);

@@ -126,7 +126,7 @@ async function firstFilled<Item, Next>(
   const { signal, timeoutMs } = options;
   for (let from: Next | undefined; ;) {
     const page: RecordPage<Next> = await log.run({ signal, timeoutMs }, [], async (limits) => {
-      const logId = await log.findForRead(limits, "linearizable", "loop");
+      const logId = await log.findForRead(limits, "linearizable");
       return ask({ log: log.name, logId }, limits, from);
     });
     const records: Item[] = [];

@@ -2,6 +2,7 @@
  * Compares the settings in the option `create` with those of a log that exists. If a stored value
  * is less safe, the log's calls are refused until that changes. Other differences are reported.
  */
+import { listedName } from "../../../common/api/log-description.ts";
 import type { LogSettings } from "../../../common/api/log-description.ts";
 import { logSettings, settingNames } from "../../../common/api/log-settings.ts";
 import type { SettingName } from "../../../common/api/log-settings.ts";
@@ -80,7 +81,8 @@ export class DeclaredSettings {
   }
 
   async #compare(declared: readonly Declared[], limits: Deadline): Promise<void> {
-    const { name, calls } = this.#log;
+    const { calls } = this.#log;
+    const name = listedName(this.#log.name);
     // A node catches up before it lists logs, so a recent change causes no false alarm.
     const page = await calls
       .ask("listLogs", { prefix: name, limit: 1 }, limits)

@@ -17,8 +17,8 @@ export interface CommonOptions {
    */
   readonly traceparent?: TraceOption | undefined;
   /**
-   * Called with a warning about a likely mistake, such as a consumer that reads only the first
-   * partition of a Kafka topic. Default: `console.warn`.
+   * Called with a warning about a likely mistake, such as a write that bypasses its
+   * transaction. Default: `console.warn`.
    */
   readonly onWarning?: ((message: string) => void) | undefined;
   /** Replaces the system's clock, for tests and simulators. */

@@ -69,7 +69,7 @@ export class Results {
    */
   async #prepare(limits: Deadline): Promise<void> {
     const { lookup } = this.#log;
-    await lookup.find(limits, "linearizable", "append");
+    await lookup.find(limits);
     const timeoutMs = Math.max(1, limits.deadlineMs - lookup.calls.parts.clock.now());
     const probe = { key: resultHeader, from: "latest", signal: limits.signal, timeoutMs } as const;
     try {

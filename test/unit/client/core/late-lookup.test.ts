@@ -14,7 +14,7 @@ function partsOf(idOf: () => Promise<number>) {
   return { clock, servers, transport: { findLog: async () => ({ id: await idOf() }) } };
 }
 
-test.each(["append", undefined] as const)("a late answer for %s finds the new log", async (use) => {
+test.each(["topic", undefined] as const)("a late answer for %s finds the new log", async (use) => {
   const refusals: ((error: Error) => void)[] = [];
   const idOf = async (): Promise<number> => new Promise((_, reject) => refusals.push(reject));
   const calls = {
@@ -25,7 +25,7 @@ test.each(["append", undefined] as const)("a late answer for %s finds the new lo
   log.allowCreation({});
   log.onMissing(() => expect.unreachable("the log counts as deleted"));
   const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
-  const [first, late] = [log.find(limits, undefined, "loop"), log.find(limits, undefined, use)];
+  const [first, late] = [log.find(limits), log.find(limits, undefined, use)];
   refusals[0]?.(new ProglogError("unknown-log", "There is no such log."));
   expect(await first).toBe(7);
   refusals[1]?.(new ProglogError("unknown-log", "There is no such log."));

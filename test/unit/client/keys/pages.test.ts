@@ -54,13 +54,12 @@ test("a history goes on from an empty page's next, not from its own before", asy
   expect((await next()).query).toMatchObject({ before: "9" });
 });
 
-test("a listing warns that a topic has other partitions", async () => {
-  const onWarning = vi.fn();
-  const { client, next } = manualHttp({ onWarning });
-  watch(client.log("clicks").listKeys());
+test("a listing refuses a topic with several partitions", async () => {
+  const { client, next } = manualHttp();
+  const refused = expect(client.log("clicks").listKeys()).rejects.toThrow("clicks~0");
   const headers = { "x-proglog-log": "1", "x-proglog-partitions": "3" };
   await (await next()).respond(Response.json({}, { headers }));
-  expect(onWarning.mock.calls).toEqual([[expect.stringContaining("only partition 0")]]);
+  await refused;
 });
 
 test("a typed history skips the copy of an erasure's tombstone", async () => {

@@ -6,6 +6,7 @@ import type { RunningWorker } from "../../../../client/core/queues/worker.ts";
 import { onAbort } from "../../../../common/abort.ts";
 import { queueRanges } from "../../../../common/api/queues/queues.ts";
 import { sleep } from "../../../../common/clock.ts";
+import { listedName } from "../../../../common/api/log-description.ts";
 import { ProglogError } from "../../../../common/errors.ts";
 import { isError } from "../../../../common/realms.ts";
 import { UsageError } from "../../../../common/usage-error.ts";
@@ -14,7 +15,6 @@ import type { RunCommand, Session } from "../../command.ts";
 import { errorLineOf } from "../../error-line.ts";
 import { exitCodes } from "../../exit-codes.ts";
 import { durationOf, integerOf, isOn, textFlag, textOf, textsOf } from "../../flags.ts";
-import { notePartition } from "../../kafka/partition-notes.ts";
 import { Program } from "./program.ts";
 import { sharedOutputsOf } from "./shared-output.ts";
 import type { SharedOutputs } from "./shared-output.ts";
@@ -72,7 +72,6 @@ async function work(plan: ReturnType<typeof planOf>, session: Session): Promise<
   process.on("SIGQUIT", quit);
   try {
     const create = await isFirstQueue(name, session);
-    await notePartition(session);
     stopping.throwIfAborted();
     const options = { create, ...(results !== undefined && { results: client.log(results) }) };
     const queue = client.log(logName).queue(name, options);
@@ -148,9 +147,10 @@ async function pauseWhileBusy(
 async function isFirstQueue(name: string, session: Session): Promise<boolean> {
   const { client, logName, timeoutMs, stopping: signal } = session;
   const queues = await client.allQueues({ timeoutMs, signal });
-  if (queues.some((queue) => queue.log === logName && queue.name === name)) return false;
+  if (queues.some((queue) => queue.log === listedName(logName) && queue.name === name))
+    return false;
   const isMeant = (queue: { log: string; name: string }): boolean =>
-    queue.log === logName || (queue.name === name && logName === "default");
+    queue.log === listedName(logName) || (queue.name === name && logName === "default");
   if (!queues.some(isMeant)) return true;
   const what = `The log ${logName} has no queue ${JSON.stringify(name)}`;
   throw new ProglogError("unknown-queue", `${what}. To add it, use queues set.`);
