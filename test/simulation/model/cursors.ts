@@ -1,6 +1,7 @@
 /**
  * Consumers that commit or stall, and operators who set, reset, show and delete cursors. Each claim
- * has a higher epoch than all earlier claims under that name. moves.ts checks how cursors move.
+ * has a higher epoch than all earlier claims under that name. A cursor keeps its consumers'
+ * filter. moves.ts checks how cursors move.
  */
 import type { CursorDescription } from "../../../src/common/api/log-description.ts";
 import { mayActAt } from "./call.ts";
@@ -51,13 +52,37 @@ async function stall(scene: Scene, parent: Program): Promise<void> {
   const { random, plan } = parent;
   const own = `all-${parent.name}`;
   const name = random.chance(0.5) ? own : random.pick(plan.cursorNames);
-  await parent.withChild(async (program) =>
-    new CursorReader(scene, program, name).runStalling(async () => {
+  await parent.withChild(async (program) => {
+    const reader = new CursorReader(scene, program, name);
+    await reader.runStalling(async () => {
       program.freeze();
-      await parent.pause(random.between(shortLeaseMs, 2.5 * shortLeaseMs));
+      await Promise.all([
+        parent.pause(random.between(shortLeaseMs, 2.5 * shortLeaseMs)),
+        name === own && tryOtherFilter(scene, parent, reader),
+      ]);
       program.thaw();
-    }),
-  );
+    });
+  });
+}
+
+/** A cursor that a consumer has claimed, and that no operator moves, refuses any other filter. */
+async function tryOtherFilter(
+  { ledger, world }: Scene,
+  program: Program,
+  { handle: { log }, name }: CursorReader,
+): Promise<void> {
+  const cursor = ledger.liveCursors().find((one) => one.name === name && one.log === log);
+  if (cursor === undefined) return;
+  const handle = program.handle(cursor.log.name);
+  const read = async (): Promise<void> => {
+    const options = { cursor: name, keyPrefix: "b", exclusive: false };
+    for await (const _ of handle.api.consume(options)) return;
+  };
+  const what = `loop with another filter on ${name} through ${String(handle)}`;
+  const { answer, error } = await program.call(what, read());
+  if (error?.code === "invalid-request") world.count("other filters refused");
+  if (answer !== undefined && cursor.deletedAt === Infinity)
+    world.violate("skipped", `a ${what} isn't refused`);
 }
 
 /** A cursor at offset 0 is shown at the start of its log. */

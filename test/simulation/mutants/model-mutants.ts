@@ -141,4 +141,12 @@ export const modelMutants: readonly Mutant[] = [
     find: "const tryName = tryNameOf(append, checks);",
     replace: "const tryName = undefined;",
   },
+  {
+    name: "cursor-forgets-its-filter",
+    rule: "R-L3",
+    why: "a consumer with another filter moves the cursor past records that the first one needs",
+    file: "src/state-machine/cursors/table.ts",
+    find: "if (filter !== null) return this.#changed({ ...answer.row, filter });",
+    replace: "",
+  },
 ];
