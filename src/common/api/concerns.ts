@@ -16,7 +16,7 @@ export interface WatchedQueue
   extends
     Pick<QueueStatus, "log" | "name" | "paused" | "activeMax" | "startsMax" | "workers">,
     Pick<QueueStatus, "waiting" | "active" | "dead" | "skipped" | "erased" | "oldestMs">,
-    Pick<QueueStatus, "tenantLimited"> {
+    Pick<QueueStatus, "tenantLimited" | "rewoundSkipped"> {
   /** True if `startsMax` would allow more starts now. Only the leader knows that. */
   readonly hasStartsLeft?: boolean;
 }
@@ -25,9 +25,9 @@ export interface WatchedQueue
 export function lostCountOf(queue: {
   readonly skipped: number;
   readonly erased?: number | undefined;
-  readonly rewound?: { readonly skipped?: number | undefined } | undefined;
+  readonly rewoundSkipped?: number | undefined;
 }): number {
-  return queue.skipped - (queue.erased ?? 0) - (queue.rewound?.skipped ?? 0);
+  return queue.skipped - (queue.erased ?? 0) - (queue.rewoundSkipped ?? 0);
 }
 
 /** True if one of the queue's limits keeps its jobs from starting, as far as the caller knows. */

@@ -42,7 +42,7 @@ test("skip leaves the earlier dead, blocked and delayed jobs, and raises no alar
     skipped: 1,
   });
   expect(world.queues().troubles()).toMatchObject([{ skipped: 0 }]);
-  expect(await world.run(world.queues().readings(1))).toMatchObject([{ skipped: 0 }]);
+  expect(await world.run(world.queues().readings(1))).toMatchObject([{ rewoundSkipped: 1 }]);
   expect(await jobAt(world, 2)).toMatchObject({ state: "finished", outcome: "skipped" });
   expect(await world.take("a", { holding: [] })).toEqual(["5/1"]);
   await world.change("drop", "dead");
