@@ -51,6 +51,7 @@ test.for([
   [{ retentionMs: minuteMs }, { retentionMs: 0 }],
   [{ retentionBytes: 2 ** 20 }, { retentionBytes: 2 ** 21 }],
   [{ compact: true }, { compact: false }],
+  [{ retentionMs: minuteMs }, { retentionBytes: 0, retentionMs: 0 }],
   [{ compact: true }, { tombstoneMs: 2000 * minuteMs }],
 ] as const)("a log with %j refuses the calls of a program with %j", async ([stored, create]) => {
   const { cluster, client } = await start(stored);

@@ -138,6 +138,14 @@ test("REST refuses the name, and Kafka knows no topic with ~0", async () => {
   await expect(admin.fetchTopicMetadata({ topics: ["rest~0"] })).rejects.toThrow();
 });
 
+test("a change that deletes records of any partition needs force", async () => {
+  await admin.createTopics({ topics: [{ topic: "skewed", numPartitions: 2 }] });
+  await node.client.log("skewed~1").produce("paid");
+  await expect(node.client.createLog("skewed", { retentionBytes: 1 })).rejects.toMatchObject({
+    code: "unsafe-change",
+  });
+});
+
 test("only a topic that had partitions before format 13 takes its name with an id", () => {
   const table = new LogTable(undefined);
   const kept = { retentionBytes: 0, retentionMs: 0 };

@@ -125,6 +125,16 @@ test("a consumer doesn't throw for later records until a pass has begun to cover
   expect(replica.state.cleaning.compactionOf(1)).toMatchObject({ reach: 66 });
 });
 
+test("a consumer throws if an outage hides whether compaction has passed its end", async () => {
+  const { cluster, log, produce } = await groupWorld({ compact: true });
+  await produce(51);
+  await log.compact();
+  const records = log.consume({ to: 2 });
+  expect((await records.next()).value).toMatchObject({ offset: 1 });
+  cluster.leader()?.crash();
+  await expect(records.next()).rejects.toMatchObject({ code: "unavailable" });
+});
+
 test.each([true, false])("the dashboard's search (with an end: %s)", async (hasEnd) => {
   const logs = (await node.client.logs()).filter(({ name }) => name === "compacted");
   const criteria = { contains: "v", key: "", since: "", until: hasEnd ? later.toISOString() : "" };

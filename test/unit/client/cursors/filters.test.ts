@@ -127,6 +127,24 @@ test("a poll whose filter finds nothing only moves the cursor", async () => {
   expect([entries() - before, (await cursor()).lag]).toEqual([1, 0]);
 });
 
+test("a poll without lag still reports the records that retention has deleted unread", async () => {
+  const { cluster, admin, poll, produce, cursor } = await filterWorld();
+  await poll();
+  await produce(2);
+  await admin.createLog("positions", { retentionMs: 1000, force: true });
+  await cluster.until(async () => (await cursor()).deleted === 2, { timeoutMs: 600_000 });
+  await expect(poll()).rejects.toMatchObject({ code: "offset-trimmed" });
+});
+
+test("a poll whose whole range is compacted away throws once, and moves its cursor", async () => {
+  const { admin, log, poll, produce } = await filterWorld();
+  await produce(50);
+  await admin.createLog("positions", { compact: true, force: true });
+  await log.compact();
+  await expect(poll({ to: 4 })).rejects.toMatchObject({ code: "key-changed" });
+  expect(await poll({ to: 4 })).toEqual([]);
+});
+
 test("a consumer waits for a claim until its timeout, and then leaves the line", async () => {
   const { cluster, log, join, cursor } = await filterWorld();
   const holder = join({ shared: false, holder: "service", finish: () => undefined });
