@@ -86,6 +86,16 @@ export const lostJobMutants: readonly Mutant[] = [
     needs: hasOneAttempt,
   },
   {
+    name: "only-attempt-forgotten-when-parked",
+    rule: "R-L24",
+    why: "a job that is parked while it runs loses its note, and runs again after a crash",
+    file: "src/state-machine/queues/table.ts",
+    find: "(job === undefined || this.#format() < formatFor.keptJobs)",
+    replace: "true",
+    family: "crashes",
+    needs: (plan) => hasOneAttempt(plan) && plan.limits.queues?.aheadMax === 1,
+  },
+  {
     name: "only-attempt-dropped-by-its-worker",
     rule: "R-L24",
     why: "a worker that stops a handler doesn't say that it had started",

@@ -79,6 +79,21 @@ test("an only attempt stays noted when its queue's leaseMs is lowered", async ()
   expect(await world.take("y")).toEqual([]);
 });
 
+test("an only attempt stays noted when its job is parked to let the floor rise", async () => {
+  const world = await start({ ...quick, attempts: 1 });
+  world.limit(1, 1000);
+  await world.add(null, null, null, null);
+  expect(await world.take("a")).toHaveLength(4);
+  await world.done(1, 2, 3);
+  await world.add(null);
+  expect(await world.take("b")).toEqual(["4/1"]);
+  await world.done(4);
+  const [queue] = world.core().replica.state.queues.all();
+  expect(queue?.jobs.parked(0)).toMatchObject({ state: "waiting" });
+  await crash(world);
+  expect(await world.take("y")).toEqual([]);
+});
+
 test("a healthy queue writes no notes", async () => {
   const world = await start(quick, 3);
   await world.add(null, null);
