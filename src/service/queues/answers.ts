@@ -177,7 +177,8 @@ export class Answers {
       // A job with one attempt would be dead if it were taken ahead, and its worker died.
       ...((throttle.isOn || backlog.limitsTenants || attempts === 1) && { isLimited: true }),
       ...(typeof tenantSeparator === "string" && { hasTenants: true }),
-      ...(typeof results === "string" && { hasResults: true }),
+      ...(typeof results === "string" &&
+        results !== call.request.results && { lacksResults: true }),
     };
   }
 

@@ -5,12 +5,7 @@
  * settled. A lease stays until its settling is answered, or its time has passed. The leader hears
  * of every attempt that has started, because it would otherwise start an only attempt again.
  */
-import type {
-  Failure,
-  InQueue,
-  SettleRequest,
-  Settled,
-} from "../../../common/api/queues/queues.ts";
+import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues/queues.ts";
 import { queueDefaults } from "../../../common/api/queues/settings.ts";
 import { nextTurn } from "../../../common/callbacks.ts";
 import type { Timer } from "../../../common/clock.ts";
@@ -34,6 +29,7 @@ export interface LeasesParts<Job extends AnyJob> extends WorkerContext, Progress
   readonly onFatal: (error: unknown) => void;
 }
 
+type Ended = Pick<HeldJob<AnyJob>, "lease" | "outcome">;
 type WorkerRef = InQueue & { readonly worker: string };
 
 const settleMax = { count: 1000, errorChars: 100_000 };
@@ -49,8 +45,8 @@ export class Leases<Job extends AnyJob> {
   /** The queue's setting, from the last answer. */
   leaseMs = queueDefaults.leaseMs;
   readonly #parts: LeasesParts<Job>;
-  /** The attempts that the worker has given up, until the leader has heard of them. */
-  readonly #interrupted = new SmallSet<Failure>();
+  /** The attempts whose leases the worker has given up, until the leader has heard of them. */
+  readonly #givenUp = new SmallSet<Ended>();
   /** The finished job that a call for more jobs is settling. */
   #handedOver: HeldJob<Job> | undefined;
   #isCalling = false;
@@ -84,18 +80,24 @@ export class Leases<Job extends AnyJob> {
     this.#sending ??= this.#send();
   }
 
-  /** Gives up a lease whose attempt didn't end by itself. @returns False if it was already gone. */
+  /**
+   * Gives up a lease. A new leader may still accept it, so an attempt that has ended keeps its
+   * outcome.
+   *
+   * @returns False if the lease was already gone.
+   */
   interrupt(held: HeldJob<Job>, reason: Error): boolean {
     if (!this.all.delete(held)) return false;
     const error = `The attempt was interrupted. ${reason.message.slice(0, reasonCharsMax)}`;
-    this.#interrupted.add({ lease: held.lease, error, interrupted: true });
+    const { lease, outcome = { lease, error, interrupted: true } } = held;
+    this.#givenUp.add({ lease, outcome });
     this.#sending ??= this.#send();
     return true;
   }
 
   /** The leases that the leader must not release. */
   get holding(): string[] {
-    return [...this.all, ...this.#interrupted].map(({ lease }) => lease);
+    return [...this.all, ...this.#givenUp].map(({ lease }) => lease);
   }
 
   /** If the worker's only job is done, lets the caller settle it. Then call `takeBack`. */
@@ -143,7 +145,7 @@ export class Leases<Job extends AnyJob> {
     this.#nextCheck?.timer.cancel();
     for (const held of this.all) if (held.outcome !== undefined) this.#lose(held);
     this.all.clear();
-    this.#interrupted.clear();
+    this.#givenUp.clear();
   }
 
   #lose(held: HeldJob<Job>): void {
@@ -175,7 +177,7 @@ export class Leases<Job extends AnyJob> {
       }
       this.#parts.onSettled();
       if (this.all.size > 0) this.#checkAt(nextMs);
-      if (this.#ending.length + this.#interrupted.size > 0) void this.#renewAside();
+      if (this.#ending.length + this.#givenUp.size > 0) void this.#renewAside();
       void this.renew();
     });
     this.#nextCheck = { atMs, timer };
@@ -213,10 +215,7 @@ export class Leases<Job extends AnyJob> {
     const isDue = (held: HeldJob<Job>): boolean =>
       held.outcome !== undefined && held !== this.#handedOver;
     const hasNews = (): boolean =>
-      this.#isLeaving ||
-      this.#isRenewalDue ||
-      this.#interrupted.size > 0 ||
-      [...this.all].some(isDue);
+      this.#isLeaving || this.#isRenewalDue || this.#givenUp.size > 0 || [...this.all].some(isDue);
     this.#isCalling = true;
     try {
       while (hasNews()) {
@@ -232,7 +231,7 @@ export class Leases<Job extends AnyJob> {
 
   async #call(): Promise<void> {
     let sent: Sent<Job> = { ended: [], running: [], leave: false };
-    let interrupted: Failure[] = [];
+    let givenUp: Ended[] = [];
     const options = { name: "settleJobs", leaseMs: this.leaseMs } as const;
     const { answer, sentMs } = await retryUntilAnswered(this.#parts, options, () => {
       for (const held of sent.ended) held.mayBeOver = true;
@@ -240,10 +239,10 @@ export class Leases<Job extends AnyJob> {
       if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
       sent = this.#choose(sent.running.length > 0);
       this.#ending = sent.ended;
-      interrupted = [...this.#interrupted];
-      return Object.assign(fieldsOf(sent, interrupted), this.place);
+      givenUp = [...this.#givenUp];
+      return Object.assign(fieldsOf(sent, givenUp), this.place);
     });
-    for (const failure of interrupted) this.#interrupted.delete(failure);
+    for (const one of givenUp) this.#givenUp.delete(one);
     this.#ending = [];
     if (sent.leave) this.#isLeaving = false;
     this.#note(sent, answer, sentMs);
@@ -295,15 +294,13 @@ interface Sent<Job extends AnyJob> {
 
 function fieldsOf(
   sent: Sent<AnyJob>,
-  interrupted: readonly Failure[],
+  givenUp: readonly Ended[],
 ): Omit<SettleRequest, keyof WorkerRef> {
-  const { ended, running, leave } = sent;
+  const { running, leave } = sent;
+  const ended: Ended[] = [...sent.ended, ...givenUp];
   return {
     done: ended.filter(({ outcome }) => outcome === "done").map(({ lease }) => lease),
-    failed: ended
-      .map(({ outcome }) => outcome)
-      .filter((outcome) => typeof outcome === "object")
-      .concat(interrupted),
+    failed: ended.map(({ outcome }) => outcome).filter((outcome) => typeof outcome === "object"),
     release: ended.filter(({ outcome }) => outcome === "cancelled").map(({ lease }) => lease),
     renew: running.map(({ lease }) => lease),
     leave,

@@ -86,3 +86,14 @@ test("a rewind that skips a running job aborts its handler, and counts it", asyn
   await cluster.advance(1000);
   expect(signal?.aborted).toBe(true);
 });
+
+test("an only attempt that succeeds during a long outage is done", async () => {
+  const { cluster, queue, starts } = await startJob({ attempts: 1 });
+  await cluster.advance(59_500);
+  cluster.node("n1").crash();
+  await cluster.advance(10_000);
+  await cluster.node("n1").restart();
+  await cluster.advance(5000);
+  expect(starts).toEqual([1]);
+  expect(await queue.job(0)).toMatchObject({ outcome: "done" });
+});

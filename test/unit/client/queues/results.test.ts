@@ -118,7 +118,20 @@ test("a running worker without results ends when its queue gets them, and starts
   const withResults = other.log("jobs").queue("q", { results });
   withResults.work(() => "sent", { concurrency: 0 });
   await withResults.add("x");
-  await expect(worker.closed).rejects.toThrow("The worker lacks the option results");
+  await expect(worker.closed).rejects.toThrow("The worker's option results is missing");
   expect(ran).toEqual([]);
   expect(await log.queue("q").job(0)).toMatchObject({ state: "waiting", attempt: 0 });
+});
+
+test("a worker whose queue gets another log of results finishes its job, and ends", async () => {
+  const { cluster, client, log } = await start({ attempts: 1 });
+  const results = client.log("results", { create: { keys: true }, json: true });
+  const queue = log.queue("q", { results });
+  await client.createLog("other", { keys: true });
+  const worker = queue.work(async () => cluster.clock.sleep(25_000).then(() => "sent"), quiet);
+  await queue.add("x");
+  await cluster.advance(1000);
+  await queue.set({ results: "other" });
+  await expect(worker.closed).rejects.toThrow("isn't the queue's log of results");
+  expect(await queue.job(0)).toMatchObject({ outcome: "done" });
 });

@@ -91,6 +91,8 @@ test("an only attempt stays noted when its job is parked to let the floor rise",
   const [queue] = world.core().replica.state.queues.all();
   expect(queue?.jobs.parked(0)).toMatchObject({ state: "waiting" });
   await crash(world);
+  world.limit(1, 1000);
+  await world.cluster.advance(1200);
   expect(await world.take("y")).toEqual([]);
 });
 
