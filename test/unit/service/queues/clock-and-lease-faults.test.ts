@@ -2,6 +2,8 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { sleep } from "../../../../src/common/clock.ts";
+import { ProglogError } from "../../../../src/common/errors.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
 import { JobReader } from "../../../../src/service/queues/job-reader.ts";
 import { delayed, hourMs, named, start } from "./world.ts";
 
@@ -131,6 +133,20 @@ test("a leader that is cut off neither grants nor renews a lease", async () => {
   expect(await run(calls)).toMatchObject([{ status: "rejected" }, { status: "rejected" }]);
 });
 
+test("the commit of an earlier round confirms no new lease", async () => {
+  const { cluster, core, queues, run, add, take, lease } = await start();
+  await add(null, null);
+  await take("a", { max: 1 });
+  cluster.leader()?.slowDisk({ ms: 200 });
+  const finishing = { ...named, worker: "a", done: [lease(0)] };
+  const settling = queues().settle(finishing);
+  await cluster.advance(10);
+  using confirmLead = vi.spyOn(core().logs, "confirmLead");
+  expect(await take("a", { ...finishing, max: 1 })).toEqual(["1/1"]);
+  expect(confirmLead).toHaveBeenCalledOnce();
+  await run(settling);
+});
+
 test("the next job of a key waits for the entry that settles the one before", async () => {
   const { cluster, queues, run, add, take, lease } = await start();
   await add("k", "k");
@@ -166,4 +182,44 @@ test("a lease that ends before it's sent costs neither an attempt nor a start", 
   expect(answer.jobs).toEqual([]);
   const jobs = await world.take("a", { max: 20, waitMs: 500 });
   expect([jobs[0], jobs.length]).toEqual(["1/1", 19]);
+});
+
+describe("calls that share a read", () => {
+  /** Lets the queue know both workers, and all its jobs. */
+  async function warmUp({ take }: Awaited<ReturnType<typeof start>>): Promise<void> {
+    await take("b", { max: 0 });
+    while ((await take("a")).length > 0);
+    await take("a", { max: 0, holding: [] });
+  }
+
+  /** Two workers ask in the same round. */
+  async function takeTogether(world: Awaited<ReturnType<typeof start>>, max: number) {
+    const calls = ["a", "b"].map(async (worker) => world.queues().take({ ...named, worker, max }));
+    const ends = await world.run(Promise.allSettled(calls));
+    return ends.map((end) =>
+      end.status === "fulfilled" ? end.value.jobs.map(({ record }) => record.offset) : "fails",
+    );
+  }
+
+  test("a damaged record fails only the call that has it", async () => {
+    const world = await start();
+    await world.add(null, null);
+    await warmUp(world);
+    using batches = vi.spyOn(JobReader.prototype, "batches");
+    const damage = new ProglogError("data-damaged", "A job's record is damaged.");
+    batches.mockRejectedValueOnce(damage).mockRejectedValueOnce(damage);
+    expect(await takeTogether(world, 1)).toEqual(["fails", [1]]);
+  });
+
+  test("each answer has its own limit of bytes", async () => {
+    const world = await start();
+    const records = encodeRecords([{ value: Buffer.alloc(600_000) }]);
+    for (let count = 0; count < 6; count += 1)
+      await world.run(world.core().logs.records(1).produce({ records }));
+    await warmUp(world);
+    expect(await takeTogether(world, 3)).toEqual([
+      [0, 2],
+      [1, 3],
+    ]);
+  });
 });

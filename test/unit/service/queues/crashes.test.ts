@@ -68,6 +68,33 @@ test.each([
   expect((await world.list("dead")).jobs).toMatchObject([{ attempt: 1, error: crashError }]);
 });
 
+test("an only attempt goes to its worker only once its note is committed", async () => {
+  const world = await start({ attempts: 1 });
+  await world.take("x");
+  await world.add(null);
+  world.cluster.leader()?.slowDisk({ ms: 100 });
+  expect(await world.take("x")).toEqual(["0/1"]);
+  expect(world.core().replica.state.queues.all()[0]?.noted.has(0)).toBe(true);
+});
+
+test("a worker hears that its lease has expired only once that is committed", async () => {
+  const world = await start(quick);
+  await world.add(null);
+  await world.take();
+  world.cluster.leader()?.slowDisk({ ms: 200 });
+  await world.cluster.advance(1010);
+  expect(await world.done(0)).toEqual([world.lease(0)]);
+  expect(world.core().replica.state.queues.all()[0]?.jobs.parked(0)?.error).toBe(expiryError);
+});
+
+test("a suspect stays one when its attempt is interrupted", async () => {
+  const world = await startWithSuspect();
+  expect(await world.take()).toEqual(["0/2"]);
+  await world.fail(0, { error: "A deploy.", interrupted: true });
+  const job = world.core().replica.state.queues.all()[0]?.jobs.parked(0);
+  expect(job).toMatchObject({ state: "retry", attempts: 1, error: crashError });
+});
+
 test("an only attempt stays noted when its queue's leaseMs is lowered", async () => {
   const world = await start({ leaseMs: 1100, attempts: 1 });
   await world.add(null);
