@@ -12,6 +12,9 @@ import { runWith } from "../unit/cli/proglog/run-with.ts";
 import type { Answer } from "./answers.ts";
 import { unpackFormat } from "./packed.ts";
 
+/** The `deadMs` that format 13 turns into 0. */
+const formerDefault = /"deadMs": ?1209600000/g;
+
 let directory: string;
 
 export function pathOf(name: string): string {
@@ -23,7 +26,8 @@ export function unpackForEach(format: string, hear: (answers: unknown) => void):
   beforeEach(async () => {
     directory = await mkdtemp(join(tmpdir(), "proglog-format-"));
     unpackFormat(format, directory);
-    const answers = JSON.parse(await readFile(join(directory, "answers.json"), "utf8")) as {
+    const text = await readFile(join(directory, "answers.json"), "utf8");
+    const answers = JSON.parse(text.replaceAll(formerDefault, '"deadMs":0')) as {
       writtenMs: number;
     };
     hear(answers);
@@ -57,6 +61,8 @@ export async function withNode<T>(
   try {
     // This call waits until a leader has confirmed the end of the log.
     await node.client.endOffset();
+    const queues = async () => (await fetch(`http://${node.httpAddr}/queues`)).text();
+    await vi.waitUntil(async () => (await queues()).search(formerDefault) < 0, 20_000);
     return await work({ httpAddr: node.httpAddr, rpcAddr: node.rpcAddr, kafkaAddr });
   } finally {
     await node.close();

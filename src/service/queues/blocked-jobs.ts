@@ -170,17 +170,25 @@ export class BlockedJobs {
 
   /** Starts the reads and the changes that are needed, unless they are under way. */
   resume(): void {
-    const { tasks, readyJobs, parking } = this.#parts;
-    if (this.#unread.lowest !== undefined) tasks.start("release", async () => this.#readReleased());
+    const { replica, queue, tasks, readyJobs, parking } = this.#parts;
+    const [lowest] = this.#unread.lowest ?? [];
+    if (lowest !== undefined) {
+      // A key whose records are on the disk must not wait for the bucket.
+      const local = replica.logs.localOffsetOf(queue.log);
+      if (lowest < local)
+        tasks.start("cold-release", async () => this.#readReleased({ below: local }));
+      if (this.#unread.firstFrom(local) !== undefined)
+        tasks.start("release", async () => this.#readReleased({ from: local }));
+    }
     if (readyJobs.unreadDead.size > 0) tasks.start("dead", async () => this.#readDead());
     if (readyJobs.hasStopped(parking.roomForBlocked))
       tasks.start("block", async () => this.#block());
   }
 
-  async #readReleased(): Promise<void> {
+  async #readReleased(range: { from: number } | { below: number }): Promise<void> {
     const { clock, readyJobs, readKeys } = this.#parts;
     await nextTurn(clock);
-    const chains = this.#unread.firsts({ countMax: readJobsMax });
+    const chains = this.#unread.firsts({ ...range, countMax: readJobsMax });
     const firsts = chains.map((chain) => this.#firstOf(chain));
     const offsets = firsts.filter((offset) => offset !== undefined);
     const found = new Map<number | undefined, KeyedJob>();
@@ -197,7 +205,9 @@ export class BlockedJobs {
         assert(first !== firsts[nth], "an unfinished job has its record");
         continue;
       }
-      readyJobs.holdHash(this.#unread.take(chain) ?? noKey, -1);
+      // Both tasks may have read it, if its record was evicted meanwhile.
+      const hash = this.#unread.take(chain);
+      if (hash !== undefined) readyJobs.holdHash(hash, -1);
     }
   }
 

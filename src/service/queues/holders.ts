@@ -49,6 +49,8 @@ export class Holders {
   readonly #workers = new Map<string, Worker>();
   /** The workers that may hold unknown leases, and until when. */
   readonly #awaited = new Map<string, number>();
+  /** At most the earliest of those times. */
+  #awaitedToMs = -Infinity;
   #serial = 0;
 
   constructor(parts: HoldersParts) {
@@ -64,6 +66,11 @@ export class Holders {
   /** True if no worker can hold a lease that this leader doesn't know. */
   get areKnown(): boolean {
     return this.#awaited.size === 0;
+  }
+
+  /** True if the wait for a worker is over. Call `expire` before that worker is heard. */
+  get isOverdue(): boolean {
+    return !this.areKnown && this.#awaitedToMs <= this.#parts.clock.now();
   }
 
   /** True if a worker may have a job that it hasn't started yet. */
@@ -151,9 +158,13 @@ export class Holders {
       lease.wasBehindOthers = false;
       if (!texts.has(lease.text)) this.release(lease);
     }
-    if (!this.#awaited.has(worker.id)) return;
+    if (!this.#isAwaited(worker)) return;
     for (const text of holding) this.held(worker, text);
     this.#awaited.delete(worker.id);
+  }
+
+  #isAwaited({ id }: Worker): boolean {
+    return (this.#awaited.get(id) ?? -Infinity) > this.#parts.clock.now();
   }
 
   /** Gives up on a silent worker. Adopts its noted leases (crashes.ts) as already expired. */
@@ -237,8 +248,8 @@ export class Holders {
     const own = worker.leases.get(text);
     if (own !== undefined) return this.#isUnexpired(own) ? own : undefined;
     const name = parseLease(text);
-    const isAwaited = (this.#awaited.get(worker.id) ?? -Infinity) > this.#parts.clock.now();
-    if (name === undefined || !isAwaited || !this.#mayBeUnknown(name)) return undefined;
+    if (name === undefined || !this.#isAwaited(worker) || !this.#mayBeUnknown(name))
+      return undefined;
     const known = this.leases.get(name.offset);
     if (known !== undefined) this.end(known);
     return this.#begin(worker, name);
@@ -337,6 +348,7 @@ export class Holders {
     };
     const awaitedCount = this.#awaited.size;
     for (const [id, untilMs] of this.#awaited) if (hasPassed(untilMs)) this.#giveUp(id, untilMs);
+    this.#awaitedToMs = nextMs;
     const hasLostWorker = this.#awaited.size < awaitedCount;
     for (const worker of this.#workers.values()) {
       const leaseMs = queue.workers.get(worker.id)?.leaseMs ?? 0;

@@ -37,21 +37,29 @@ export async function recordsOf(
   for (const { worker } of leases)
     open.getOrInsert(worker, { bytes: 0, unreadCount: 0 }).unreadCount += 1;
   // Urgent jobs must start first, and stay in an answer that is cut short.
-  const ordered =
+  let unread =
     priorities === true
       ? leases.toSorted((one, other) => one.serial - other.serial)
       : byOffset(leases);
   const untilMs = sources.clock.now() + waitShare * leaseMs;
-  await read(sources, ordered, leaseMs, (record, lease, isLastOfRead) => {
-    const answer = open.get(lease.worker);
-    if (answer !== undefined) {
+  while (unread.length > 0) {
+    let rest: Lease[] = [];
+    await read(sources, unread, leaseMs, (record, lease, isLastOfRead) => {
+      const answer = open.get(lease.worker);
+      if (answer === undefined) return false;
       records.set(lease, record);
       answer.bytes += recordBytes(record);
       answer.unreadCount -= 1;
-      if (answer.bytes > answerBytesMax || answer.unreadCount === 0) open.delete(lease.worker);
-    }
-    return open.size > 0 && (!isLastOfRead || sources.clock.now() < untilMs);
-  });
+      if (answer.bytes <= answerBytesMax || answer.unreadCount === 0)
+        return !isLastOfRead || sources.clock.now() < untilMs;
+      // Start again without the other jobs of this answer, which is full.
+      open.delete(lease.worker);
+      if (sources.clock.now() < untilMs)
+        rest = unread.filter((one) => open.has(one.worker) && !records.has(one));
+      return false;
+    });
+    unread = rest;
+  }
   open.clear();
   return records;
 }

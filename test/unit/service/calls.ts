@@ -46,6 +46,7 @@ export function servicesOf(
     cluster,
     tickets,
     catchUp,
+    cleaning: { withPass: (log) => log },
     ...some,
   } as NodeServices;
   const otherLeader = () => (replica.isLeader ? undefined : leaderHint(replica));

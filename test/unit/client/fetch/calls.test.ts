@@ -142,6 +142,8 @@ test("a loop with a cursor keeps its other options and all parts of a record, an
   const loop = client.consume({ cursor: "till", exclusive: true, ...options });
   const first = watch(loop.next());
   await (await next()).answer({ id: 3, offset: 4, epoch: 5, holder: null });
+  // It claims the cursor only once it has seen that there is a record.
+  await (await (await next()).stream()).write(`${JSON.stringify({ ...shown(4), key: "k" })}\n`);
   await (await next()).answer({ id: 3, offset: 4, epoch: 6 });
   const asked = await next();
   expect(asked.query).toEqual({ from: "4", follow: "false", ...options });

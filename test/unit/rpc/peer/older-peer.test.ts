@@ -41,5 +41,5 @@ test("an older peer is refused, and is told the upgrade step", async () => {
   const reason: unknown = expect.stringMatching(/n2 runs a release before 0.13.0.*Stop all such/);
   for (const format of [undefined, 2, 11])
     expect(await connect(format)).toMatchObject({ event: "peer-stream-down", reason });
-  expect(await connect(12)).toMatchObject({ event: "peer-stream-up" });
+  expect(await connect(13)).toMatchObject({ event: "peer-stream-up" });
 });

@@ -1,7 +1,6 @@
 /** What a rewind does to the table, in formats 12 and 13. */
 import { expect, test } from "vitest";
 
-import { lostCountOf } from "../../../../src/common/api/concerns.ts";
 import { deadJobsHoldMs, queueDefaults } from "../../../../src/common/api/queues/settings.ts";
 import { present } from "../../../../src/common/assert.ts";
 import type { QueueChange } from "../../../../src/state-machine/queues/table.ts";
@@ -72,7 +71,7 @@ test("with skip, it finishes and counts the jobs that show as waiting, and none 
   expect(states()).toBe(
     "skipped done skipped skipped delayed skipped retry dead behind failed skipped skipped open open",
   );
-  expect([own().skipped, lostCountOf(own()), own().jobs.floor]).toEqual([6, 0, 12]);
+  expect([own().skipped, own().rewound?.skipped, own().jobs.floor]).toEqual([6, 6, 12]);
 });
 
 test("very many skipped jobs have no outcome, and don't look done", () => {
