@@ -7,6 +7,7 @@
  * give them out again.
  */
 import { assert } from "../common/assert.ts";
+import { formatFor } from "../common/formats.ts";
 import { randomInteger } from "../common/random.ts";
 import type { Random } from "../common/random.ts";
 import { inheritBucket } from "../state-machine/bucket/table.ts";
@@ -15,10 +16,10 @@ import { inheritCursors } from "../state-machine/cursors/table.ts";
 import { inheritGroups } from "../state-machine/kafka/group-table.ts";
 import { highest } from "../state-machine/inheritance.ts";
 import type { AdvanceCounters, Inherit, Inherited } from "../state-machine/inheritance.ts";
-import { inheritQueues } from "../state-machine/queues/table.ts";
+import { inheritQueues, keepingDeadJobs } from "../state-machine/queues/table.ts";
 import { inheritSchedules } from "../state-machine/queues/schedule-table.ts";
 import type { TableName } from "../state-machine/table.ts";
-import { formatVersionMax } from "../storage/checkpoint/checkpoint.ts";
+import { formatOf, formatVersionMax } from "../storage/checkpoint/checkpoint.ts";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
 
 /** More logs and cursors than the lost cluster is expected to have created since. */
@@ -48,6 +49,15 @@ const rules: Readonly<Record<TableName, Inherit>> = {
   bucket: inheritBucket,
 };
 
+/** Makes the change to queues that the entry for format 13 would make. */
+export function withNewestFormat(checkpoint: Checkpoint): Checkpoint {
+  const queues =
+    formatOf(checkpoint) >= formatFor.keptJobs
+      ? checkpoint.queues
+      : checkpoint.queues.map((row) => ({ ...row, settings: keepingDeadJobs(row.settings) }));
+  return { ...checkpoint, format: formatVersionMax, queues };
+}
+
 /**
  * Returns the state for the new cluster, after each table has applied its inheritance rule.
  * Existing logs keep their numbers. The result has the newest disk format, which is safe because
@@ -69,8 +79,7 @@ export function withAdvancedCounters(
   const named = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
   const fromClusterId = checkpoint.formerClusterId ?? checkpoint.clusterId;
   let state: Inherited = {
-    ...checkpoint,
-    format: formatVersionMax,
+    ...withNewestFormat(checkpoint),
     named: { ...named, nextLog: skip.number(named.nextLog) },
     restored: {
       position: named.position,

@@ -14,11 +14,7 @@ import { parseConfiguration } from "../replica/entry-frame.ts";
 import { checkpointIn } from "../service/logs/cluster-backups.ts";
 import { checkName } from "../service/logs/replicated-logs.ts";
 import type { BackupReader, BackupSummary, SavedLog } from "../storage/backup-file.ts";
-import {
-  allSegments,
-  emptyCheckpoint,
-  formatVersionMax,
-} from "../storage/checkpoint/checkpoint.ts";
+import { allSegments, emptyCheckpoint } from "../storage/checkpoint/checkpoint.ts";
 import type { Checkpoint } from "../storage/checkpoint/checkpoint.ts";
 import { bytesIn, logDirectory } from "../storage/commit-log/segment.ts";
 import type { Disk } from "../storage/disk/disk.ts";
@@ -27,7 +23,7 @@ import { findRaftLog } from "../storage/raft-log/raft-log-recovery.ts";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.ts";
 import { UsageError } from "../common/usage-error.ts";
 import { defaultLogName } from "../state-machine/log-table.ts";
-import { replacing, withAdvancedCounters } from "./advance-counters.ts";
+import { replacing, withAdvancedCounters, withNewestFormat } from "./advance-counters.ts";
 import {
   bootstrapCluster,
   bootstrapState,
@@ -147,7 +143,7 @@ async function addLog(parts: RestoreParts, log: SavedLog): Promise<Written> {
     // An older release may have restored the directory.
     const start =
       (saved.format ?? 0) >= formatFor.uniqueSchedules
-        ? { ...saved, format: formatVersionMax }
+        ? withNewestFormat(saved)
         : withAdvancedCounters(saved, random, clock.wallNow());
     const written = await writeAdded(parts, replacing(start, replacedIdOf(parts), start), log);
     await checkpoints.save(written.checkpoint);
