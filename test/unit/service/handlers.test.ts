@@ -97,3 +97,18 @@ test.each([
   expect(await ask("orders")).toEqual(answer({ name: "q", events: null }));
   expect(await ask("orders", "audit")).toEqual(answer({ name: "q", events: "audit" }));
 });
+
+test.each([null, "mine"])("a change of results to %s needs the old log", async (results) => {
+  const asked: string[] = [];
+  const queue = { name: "q", results: "theirs" };
+  const call = hidingOtherLogs(async (name) => {
+    asked.push(name);
+    return Promise.resolve((name === "findQueue" ? queue : { queue }) as never);
+  });
+  const put = { log: "orders", name: "q", settings: { results } };
+  const ask = async (...logs: string[]) =>
+    call("putQueue", put, { scope: new LogScope([{ shown: "The caller", logs }]) });
+  await expect(ask("orders", "mine")).rejects.toMatchObject({ code: "permission-denied" });
+  await ask("orders", "mine", "theirs");
+  expect(asked).toEqual(["findQueue", "findQueue", "putQueue"]);
+});
