@@ -10,8 +10,7 @@ import type { From } from "../../../client/core/options/read-options.ts";
 import type { ClientLog } from "../../../client/grpc/client-log.ts";
 import type { QueueStatus } from "../../../common/api/queues/queues.ts";
 import { queueRanges } from "../../../common/api/queues/queues.ts";
-import { queueSettings } from "../../../common/api/queues/settings.ts";
-import { lessSafeSettings, settingsText } from "../../../common/api/safer-settings.ts";
+import { lessSafeQueueSettings } from "../../../common/api/queues/settings.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { counted } from "../../../service/explain/types.ts";
 import type { SplitArguments } from "../../proglog-node/node-flags.ts";
@@ -313,11 +312,10 @@ async function set(change: Change, session: Session, print: Print): Promise<void
     (Reflect.get(before, setting) ?? null) === value;
   if (Object.entries(wanted).every(isSame))
     context.complain(`Nothing changed: ${name} already has these settings.`);
-  const lessSafe = lessSafeSettings(queueSettings, { stored: after, declared: before });
-  if (lessSafe.length > 0) {
-    const options = settingsText(lessSafe, before);
+  const lessSafe = lessSafeQueueSettings(after, before);
+  if (lessSafe !== undefined) {
     context.complain(
-      `A worker that still has the option ${options} will be refused when it starts.`,
+      `A worker that still has the option ${lessSafe.declared} will be refused when it starts.`,
     );
   }
 }

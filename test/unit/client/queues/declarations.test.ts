@@ -31,6 +31,23 @@ test.for<[stored: QueueOptions, declared: QueueOptions]>([
   await log.queue("lax", declared).work(() => undefined, quiet).ready;
 });
 
+test.for<[stored: [number, number], declared: QueueOptions, isRefused: boolean]>([
+  [[1, 1000], { startsMax: 100, startsPerMs: 60_000 }, false],
+  [[2, 1000], { startsMax: 100, startsPerMs: 60_000 }, true],
+  [[10, 10], { startsMax: 10 }, true],
+  [[10, 60_000], { startsMax: 10 }, false],
+  [[60, 60_000], { startsMax: 10 }, true],
+  [[2, 1000], { startsMax: 3, startsPerMs: 1500 }, true],
+  [[0, 1000], { startsMax: 1 }, true],
+  [[1, 1000], { startsMax: 0, startsPerMs: 60_000 }, false],
+])("a rate of %j refuses a worker with %j: %s", async ([stored, declared, isRefused]) => {
+  const { log } = await start({ startsMax: stored[0], startsPerMs: stored[1] });
+  await log.queue("q").status();
+  const worker = log.queue("q", declared).work(() => undefined, quiet);
+  if (isRefused) await expect(worker.closed).rejects.toThrow(/less safe\. Call set\(\{ startsMax/);
+  else await worker.ready;
+});
+
 test("a call that only looks, pauses or selects jobs creates no queue", async () => {
   const { log } = await start();
   await log.produce("a");
@@ -80,6 +97,18 @@ test.for(["new", "old"])("a %s queue refuses a worker without its log of results
     .log("jobs")
     .queue(name)
     .work(() => undefined).ready;
+});
+
+test("a provisional queue stores a caller's log of results, and stays provisional", async () => {
+  const { cluster, client, log } = await start();
+  await log.queue("r").add("a");
+  const results = client.log("results", { create: { keys: true } });
+  await log.queue("r", { results }).add("b");
+  const plain = cluster.client().log("jobs").queue("r");
+  expect(await plain.status()).toMatchObject({ results: "results", provisional: true });
+  await expect(plain.work(() => "lost", quiet).closed).rejects.toThrow("keeps its results");
+  await log.queue("r", { results, attempts: 1 }).work(() => "kept").ready;
+  expect(await plain.status()).toMatchObject({ results: "results", attempts: 1 });
 });
 
 test("results can't be the queue's own log", async () => {
