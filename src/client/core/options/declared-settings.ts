@@ -85,7 +85,7 @@ export class DeclaredSettings {
     const name = listedName(this.#log.name);
     // A node catches up before it lists logs, so a recent change causes no false alarm.
     const page = await calls
-      .ask("listLogs", { prefix: name, limit: 1 }, limits)
+      .ask("listLogs", { prefix: name, limit: 1 }, limits, { isOptional: true })
       .catch(unlessDenied);
     const stored = page?.logs[0];
     if (stored?.name !== name) return;

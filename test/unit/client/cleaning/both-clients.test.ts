@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
 
 import { HttpClient } from "../../../../src/client/http.ts";
@@ -69,6 +69,26 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await log.read(5)).not.toHaveProperty("isRemoved");
     const stub = await typed.read(4);
     expect(() => stub.data).toThrow("removed");
+  });
+
+  test("a range without gaps ends quietly, however its start is given", async () => {
+    const { log } = await logWith("a", { compact: true });
+    const times = [new Date(0)];
+    for (const key of "bcdae") {
+      const { timestampMs } = await log.read(times.length - 1);
+      await vi.waitUntil(() => Date.now() > timestampMs + 2, { interval: 1 });
+      const { offset } = await log.produce("v", { key });
+      times.push(new Date((await log.read(offset)).timestampMs));
+    }
+    await log.compact();
+    for (const to of [4, times[4]]) {
+      for (const from of [-4, times[2]])
+        expect(await offsets(log.consume({ from, to }))).toEqual([2, 3]);
+      for (const from of [-1, times[5]])
+        expect(await offsets(log.consume({ from, to }))).toEqual([]);
+      for (const from of [-6, times[0]])
+        await expect(all(log.consume({ from, to }))).rejects.toMatchObject({ code: "key-changed" });
+    }
   });
 
   test.each([false, true])("moves a cursor over holes (exclusive: %s)", async (exclusive) => {
@@ -224,4 +244,25 @@ test("a table over HTTP that has missed a tombstone drops its key", async () => 
   isCut = false;
   await table.waitFor(offset, { timeoutMs: patience.timeout });
   expect([table.size, heard]).toEqual([1, [["a", undefined]]]);
+});
+
+test.each([403, 404])("works behind a proxy that answers %i for descriptions", async (status) => {
+  const name = `proxied-${status}`;
+  const create = { keys: true, retentionMs: 900_000 };
+  await node.client
+    .log(name, { create })
+    .produceBatch(["a", "b"].map((key) => ({ key, value: "v" })));
+  const warnings: string[] = [];
+  const client = new HttpClient({
+    servers: [`http://${node.httpAddr}`],
+    onWarning: (message) => void warnings.push(message),
+    fetch: async (url, init) =>
+      /\/logs(\/[^/?]+)?(\?|$)/.test(url as string)
+        ? new Response("no", { status })
+        : fetch(url, init),
+  });
+  onTestFinished(async () => client.close());
+  expect(await client.log(name, { create }).read(0)).toMatchObject({ offset: 0 });
+  expect(await offsets(client.log(name).consume({ key: "a", to: 2 }))).toEqual([0]);
+  expect(warnings).toEqual([expect.stringContaining("may not ask whether")]);
 });
