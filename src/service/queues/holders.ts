@@ -44,6 +44,8 @@ export const idleMsMax = 10_000;
 export class Holders {
   /** By the offset of their job. */
   readonly leases: Map<number, Lease>;
+  /** Set if the table may have a note without a lease (crashes.ts). */
+  mayHaveStaleNotes = true;
   readonly #parts: HoldersParts;
   readonly #term: number;
   readonly #workers = new Map<string, Worker>();
@@ -318,7 +320,8 @@ export class Holders {
     if (this.leases.get(lease.offset) !== lease) return;
     this.leases.delete(lease.offset);
     lease.worker.leases.delete(lease.text);
-    const { alarm, backlog, isolation, progress } = this.#parts;
+    const { queue, alarm, backlog, isolation, progress } = this.#parts;
+    if (queue.noted.has(lease.offset)) this.mayHaveStaleNotes = true;
     isolation.ended(lease);
     backlog.hold(lease, -1);
     progress.delete(lease);

@@ -392,7 +392,7 @@ describe("a backup of one log", () => {
     const given = [holeOf(0, far, 5), one, holeOf(far + 2, far, 1000), other];
     const disk = quickDisk();
     const backup = await backupOf([...given, holeOf(2 * far + 3, 2, 2000)]);
-    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(12);
+    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(13);
     const started = await startOn(disk);
     const { logs } = started.life.core;
     const log = logs.records((await settled(started, logs.find(logName))).id);
@@ -417,7 +417,7 @@ describe("a backup of one log", () => {
   });
 
   test("has the newest disk format, even if it needs nothing of it", async () => {
-    expect((await restored(quickDisk())).checkpoint.format).toBe(12);
+    expect((await restored(quickDisk())).checkpoint.format).toBe(13);
   });
 
   test("keeps the end of a named log whose records have all expired", async () => {
@@ -588,10 +588,10 @@ describe("a backup of a cluster", () => {
         backupsOf(started).send(async (bytes) => void pieces.push(bytes), format),
       );
     const message: unknown = expect.stringContaining("Upgrade it");
-    for (const format of [0, 10, 11])
+    for (const format of [0, 10, 11, 12])
       await expect(send(format)).rejects.toMatchObject({ code: "unsafe-change", message });
     expect(pieces).toEqual([]);
-    await send(12);
+    await send(13);
     expect(pieces).not.toEqual([]);
   });
 
