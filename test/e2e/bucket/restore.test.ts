@@ -189,7 +189,7 @@ test("a destroyed cluster comes back from its bucket, now or as it was before", 
   await proglog("restore", join(now.directory, "one"), "--data-dir", unused);
   const { checkpoint } = (await inspectDirectory(unused)).held;
   const one = { row: { localBytes: 2 ** 20 }, state: { endOffset: 30 } };
-  expect(checkpoint).toMatchObject({ format: 12, named: { logs: [one] } });
+  expect(checkpoint).toMatchObject({ format: 13, named: { logs: [one] } });
 
   await untilUploaded(now);
   const third = ["--cluster", clusterId, "--data-dir", join(now.directory, "third"), "--json"];

@@ -1,6 +1,6 @@
 /**
- * A cluster of the last release is upgraded one node at a time, and then goes back. That release's
- * clients and gateway keep working throughout, and nothing is lost or doubled.
+ * A cluster of the last release is upgraded one node at a time, after a first try that goes back.
+ * That release's clients and gateway keep working throughout, and nothing is lost or doubled.
  */
 import { join } from "node:path";
 
@@ -93,7 +93,7 @@ class Shop {
   }
 }
 
-test("a cluster of the last release is upgraded node by node, and goes back", async (context) => {
+test("a cluster of the last release is upgraded node by node, and can go back", async (context) => {
   const checkout = await buildLastRelease();
   if (typeof checkout !== "string") {
     skipWithout(context, checkout.lacks, "the last release can't be built");
@@ -117,19 +117,23 @@ test("a cluster of the last release is upgraded node by node, and goes back", as
   const shops = Object.entries(clients).map(([name, client]) => new Shop(name, client));
   await Promise.all(shops.map(async (shop) => shop.start()));
 
-  for (const release of [undefined, checkout]) {
-    for (const node of cluster.nodes) {
+  const install = async (nodes: typeof cluster.nodes, release?: string): Promise<void> => {
+    for (const node of nodes) {
       await Promise.all(shops.map(async (shop) => shop.untilMore()));
       await node.terminate();
       node.install(release);
       node.restart();
       await cluster.untilVoters(3);
     }
-  }
+  };
+  const logs = (): string => cluster.nodes.map((node) => node.log(Infinity)).join("");
+  await install(cluster.nodes.slice(1));
+  await install(cluster.nodes.slice(1), checkout);
+  expect(logs()).not.toContain("format-raised");
+  await install(cluster.nodes);
+  await until("the new format", async () => logs().includes("format-raised") || undefined);
   await Promise.all(shops.map(async (shop) => shop.untilMore()));
   await Promise.all(shops.map(async (shop) => shop.check()));
   await cluster.untilLevel();
-  expect(cluster.nodes.map((node) => node.log(Infinity)).join("")).not.toMatch(
-    /peer-refused|members-differ|format-raised|task-bug/,
-  );
+  expect(logs()).not.toMatch(/peer-refused|members-differ|task-bug/);
 }, 600_000);

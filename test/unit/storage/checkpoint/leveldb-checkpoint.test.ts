@@ -233,7 +233,7 @@ describe("a LevelDbCheckpointStore", () => {
     await save({ ...checkpointWith(2), floors, format: 4 });
     expect([await meta(), await load()]).toMatchObject([{ format: 4 }, { format: 4 }]);
     // A newer format may count its rows differently.
-    const json = JSON.stringify({ ...(await meta()), format: 13, segmentCount: 99 });
+    const json = JSON.stringify({ ...(await meta()), format: 14, segmentCount: 99 });
     const text = crc32(json).toString(16).padStart(8, "0") + json;
     await withLevel(async (level) => level.put("meta", text));
     await expect(load()).rejects.toBeInstanceOf(IntactDataError);
