@@ -1,23 +1,16 @@
 /** This version works with the queues and topics that release 0.3.0 left (write-work.ts). */
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
 
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-
-import { startNode } from "../../src/index.ts";
 import { codes } from "../../src/kafka/wire/codes.ts";
 import { LevelDbCheckpointStore } from "../../src/storage/checkpoint/leveldb-checkpoint.ts";
 import { inspectDirectory } from "../../src/storage/inspect/inspect.ts";
 import { kafkaJs } from "../e2e/kafka/kafka-cluster.ts";
-import { freePort } from "../support/cluster/ports.ts";
 import { ask, everything, queuesOf } from "./answers.ts";
 import type { Answer, LogAnswers, QueueAnswers } from "./answers.ts";
-import { unpackFormat } from "./packed.ts";
-import { restoreInto } from "./unpacked.ts";
+import { pathOf, restoreInto, unpackForEach, withNode } from "./unpacked.ts";
+import type { Addresses } from "./unpacked.ts";
 import { sendPair } from "./sequenced.ts";
 
-let directory: string;
 let answers: {
   readonly writtenMs: number;
   readonly logs: Record<string, LogAnswers>;
@@ -26,38 +19,7 @@ let answers: {
   readonly leases: Record<string, string>;
 };
 
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), "proglog-format-"));
-  unpackFormat("3-work", directory);
-  answers = JSON.parse(await readFile(join(directory, "answers.json"), "utf8")) as typeof answers;
-  // The node runs a minute after the data was written, so no job has become due or has expired.
-  const realNow = Date.now.bind(Date);
-  const shiftMs = answers.writtenMs + 60_000 - realNow();
-  vi.spyOn(Date, "now").mockImplementation(() => realNow() + shiftMs);
-});
-
-afterEach(async () => {
-  vi.restoreAllMocks();
-  await rm(directory, { recursive: true, force: true });
-});
-
-interface Addresses {
-  readonly httpAddr: string;
-  readonly kafkaAddr: string;
-}
-
-async function withNode(name: string, work: (node: Addresses) => Promise<void>): Promise<void> {
-  const kafkaAddr = `127.0.0.1:${await freePort()}`;
-  const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
-  const node = await startNode({ ...anywhere, kafkaAddr, dataDir: join(directory, name) });
-  try {
-    // This call waits until a leader has confirmed the end of the log.
-    await node.client.endOffset();
-    await work({ httpAddr: node.httpAddr, kafkaAddr });
-  } finally {
-    await node.close();
-  }
-}
+unpackForEach("3-work", (given) => (answers = given as typeof answers));
 
 async function expectSameState({ httpAddr }: Addresses): Promise<void> {
   const logs = await everything(httpAddr);
@@ -134,8 +96,8 @@ async function expectTopicsInUse({ kafkaAddr }: Addresses): Promise<void> {
 }
 
 test("the directory is sound, and half of its logs are only in the Raft log", async () => {
-  expect((await inspectDirectory(join(directory, "data"))).faults).toEqual([]);
-  const store = await LevelDbCheckpointStore.open(join(directory, "data", "checkpoint"));
+  expect((await inspectDirectory(pathOf("data"))).faults).toEqual([]);
+  const store = await LevelDbCheckpointStore.open(pathOf("data/checkpoint"));
   const checkpoint = await store.load().finally(async () => store.close());
   const names = checkpoint?.named?.logs.map(({ row }) => row.name);
   expect(names).toEqual(["mails-before", "topic-before", "topic-before~1"]);
@@ -161,7 +123,7 @@ test("the directory has everything, and the worker keeps its job", async () => {
 });
 
 test("the backup has everything, and the worker's job runs again", async () => {
-  await restoreInto(join(directory, "restored"), join(directory, "all.backup"));
+  await restoreInto(pathOf("restored"), pathOf("all.backup"));
   await withNode("restored", async (node) => {
     await expectSameState(node);
     for (const log of Object.keys(answers.leases)) {
