@@ -28,8 +28,7 @@ export function eventsFaultText(fault: EventsFault): string {
 /** @throws ProglogError if the log with this name can't take the events of a log's queues. */
 export function checkEventLog(state: MachineState, jobsLog: number, name: string): void {
   // A member of 0.13.0 would find no log with this name.
-  if (state.format < 13 && listedName(name) !== name)
-    throw eventLogError(name, "unknown-log");
+  if (state.format < 13 && listedName(name) !== name) throw eventLogError(name, "unknown-log");
   const log = eventLogFor(state.logTable, jobsLog, name);
   const fault = typeof log === "number" ? faultInSettings(state, jobsLog, log) : log;
   if (fault !== undefined) throw eventLogError(name, fault);

@@ -21,12 +21,12 @@ async function startChains(isAtomic: boolean) {
       const { key } = job;
       stepCounts.set(key, (stepCounts.get(key) ?? 0) + 1);
       await cluster.clock.sleep(5, job.signal);
-      if (!isAtomic) return void (await queue.add("step", { key, after: job }));
       const parts = ["audit", "steps"].map((name) => ({
         log: client.log(name),
         records: [{ key, value: "" }],
       }));
-      await client.produceAtomic(parts, { after: job });
+      if (isAtomic) await client.produceAtomic(parts, { after: job });
+      else await queue.add("step", { key, after: job });
     },
     { concurrency: 4, onError: () => undefined },
   );
