@@ -185,7 +185,9 @@ class Operator {
     const { ledger } = this.#scene;
     const { cursorsMax = Infinity } = program.plan.limits;
     for (const { log, name } of ledger.liveCursors().slice(cursorsMax - 1)) {
-      await this.delete(program, program.handle(log.name), name);
+      // A topic's name is refused once the topic has several partitions.
+      const isSplit = ledger.liveLogs().some((other) => other.name === `${log.name}~1`);
+      await this.delete(program, program.handle(isSplit ? `${log.name}~0` : log.name), name);
     }
     this.#probeCount += 1;
     return this.set(program, program.handle("default"), `probe-${this.#probeCount}`);

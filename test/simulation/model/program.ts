@@ -176,7 +176,8 @@ export class Program {
     const open = (): ClientLog => this.client.log(name, options);
     const api = this.usesHttp ? withoutProcess(open) : open();
     const label = `${this.name}'s object ${this.#handles.size + 1} for ${name}`;
-    const handle = this.#handles.get(api) ?? new Handle(this.#scene, api, { name, label });
+    const named = { name: name.replace(/~0$/, ""), label };
+    const handle = this.#handles.get(api) ?? new Handle(this.#scene, api, named);
     this.#handles.set(api, handle);
     return handle;
   }
