@@ -245,7 +245,9 @@ class Office {
     const declared = this.#plan.settings;
     const settings = { ...optionalQueueDefaults, ...(stored ?? declared) };
     const lax = lessSafeSettings(queueSettings, { stored: settings, declared });
-    const omitted = Object.fromEntries(lax.map((setting) => [setting, undefined]));
+    // Without its period, a rate would be declared for the default one.
+    const left = lax.includes("startsPerMs") ? [...lax, "startsMax"] : lax;
+    const omitted = Object.fromEntries(left.map((setting) => [setting, undefined]));
     const options = { ...declared, ...omitted, from: "earliest" } as const;
     const queue =
       results === undefined && lax.length === 0
