@@ -239,7 +239,9 @@ export class Leases<Job extends AnyJob> {
       if (this.#handedOver !== undefined) this.#handedOver.mayBeOver = true;
       sent = this.#choose(sent.running.length > 0);
       this.#ending = sent.ended;
-      givenUp = [...this.#givenUp];
+      givenUp = firstToSettle([...this.#givenUp]);
+      // Leaving would release the others, and their attempts could start again.
+      if (givenUp.length < this.#givenUp.size) sent = { ...sent, leave: false };
       return Object.assign(fieldsOf(sent, givenUp), this.place);
     });
     for (const one of givenUp) this.#givenUp.delete(one);
@@ -251,11 +253,7 @@ export class Leases<Job extends AnyJob> {
   #choose(wasRenewal: boolean): Sent<Job> {
     const all = [...this.all];
     const waiting = all.filter(({ outcome }) => outcome !== undefined);
-    let chars = 0;
-    const ended = waiting.slice(0, settleMax.count).filter(({ outcome }) => {
-      chars += typeof outcome === "object" ? (outcome.error?.length ?? 0) : 0;
-      return chars <= settleMax.errorChars;
-    });
+    const ended = firstToSettle(waiting);
     const isRenewal = wasRenewal || this.#isRenewalDue;
     this.#isRenewalDue = false;
     const named = new Set(isRenewal ? ended : []);
@@ -283,6 +281,15 @@ export class Leases<Job extends AnyJob> {
         this.#lose(held);
     }
   }
+}
+
+/** As many of these attempts as fit into one call. */
+function firstToSettle<One extends Ended>(all: readonly One[]): One[] {
+  let chars = 0;
+  return all.slice(0, settleMax.count).filter(({ outcome }) => {
+    chars += typeof outcome === "object" ? (outcome.error?.length ?? 0) : 0;
+    return chars <= settleMax.errorChars;
+  });
 }
 
 /** What one try settles and renews. */
