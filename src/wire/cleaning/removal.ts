@@ -14,7 +14,8 @@ export function eraseToWire({ log, logId, key }: EraseRequest): wire.EraseReques
 }
 
 export function erasureToWire(erasure: Erasure): wire.Erasure {
-  return { ...erasure, waitsFor: [...erasure.waitsFor], unseenBy: [...(erasure.unseenBy ?? [])] };
+  const { waitsFor, unseenBy = [] } = erasure;
+  return { ...erasure, waitsFor: [...waitsFor], unseenBy: [...unseenBy], remains: [] };
 }
 
 /** A state that this release doesn't know counts as `pending`. @throws ProglogError */
