@@ -52,17 +52,15 @@ export type { IfUnchanged, KeyOptions } from "./core/keys/options.ts";
 export type { Table, TableOptions } from "./core/keys/table.ts";
 export type { ListCursorsOptions } from "./core/log-base.ts";
 export type { JsonOptions, SchemaOptions } from "./core/logs.ts";
+export type { FinishedJob, FinishedOptions, ParkedJob } from "./core/queues/job-lists.ts";
 export type { AddedJob } from "./core/queues/job-producer.ts";
 export type { AnyJob, Job, RunningJob } from "./core/queues/job.ts";
 export type { AddOptions, NewJob } from "./core/queues/new-jobs.ts";
 export type {
   CancelFilter,
   DeadFilter,
-  FinishedJob,
-  FinishedOptions,
   JobFilter,
   JobOptions,
-  ParkedJob,
   Queue,
   QueueOptions,
   RewindOptions,

@@ -31,7 +31,7 @@ export function selectsKeys({ key, keyBytes, keyPrefix }: Selection): boolean {
 }
 
 /** The offsets from `from` up to, but not including, `to`. */
-interface Range {
+export interface Range {
   readonly from: number;
   readonly to: number;
 }

@@ -9,12 +9,7 @@ import { timesOf } from "../../../common/api/queues/attempt-times.ts";
 import type { JobError } from "../../../common/api/queues/job-error.ts";
 import { errorSummary } from "../../../common/api/queues/job-error.ts";
 import type { JobEvent } from "../../../common/api/queues/job-events.ts";
-import type {
-  JobStateName,
-  JobStatus,
-  ListedJob,
-  QueueStatus,
-} from "../../../common/api/queues/queues.ts";
+import type { JobStatus, ListedJob, QueueStatus } from "../../../common/api/queues/queues.ts";
 import { jobStates } from "../../../common/api/queues/queues.ts";
 import { recordJson, timestampText } from "../../../http/response/representation.ts";
 import { counted } from "../../../service/explain/types.ts";
@@ -144,11 +139,12 @@ type Listed = Parameters<typeof logRecordOf>[0] & Pick<JobStatus, "outcome">;
 type Job = Listed & Omit<ListedJob, "record"> & JobError;
 
 /** A line for each job, because there can be too many jobs for a table. */
-export function jobLine(job: Job, state: JobStateName): string {
-  const { offset, key, attempt, atMs, error, worker } = job;
+export function jobLine(job: Job, { showsState }: { readonly showsState: boolean }): string {
+  const { offset, state, key, attempt, atMs, error, worker } = job;
   const tries = state === "active" ? `attempt ${attempt}` : `after ${counted(attempt, "attempt")}`;
   return [
     offset,
+    ...(showsState ? [state] : []),
     `${state === "dead" ? "died" : "due"} ${timestampText(atMs)}`,
     ...(key === undefined ? [] : [`key ${JSON.stringify(key)}`]),
     ...(attempt === 0 ? [] : [tries]),
@@ -167,6 +163,7 @@ export function finishedLine({ offset, outcome, timestampMs, key }: Listed): str
 export function jobJson(job: Listed & Partial<Job>): string {
   const { attempt, atMs, error, errorDetails, worker, priority, progress, outcome } = job;
   const fields = JSON.stringify({
+    state: job.state,
     attempt,
     atMs,
     error,

@@ -9,7 +9,7 @@ import { UsageError } from "../../../common/usage-error.ts";
 import type { From } from "../../../client/core/options/read-options.ts";
 import type { ClientLog } from "../../../client/grpc/client-log.ts";
 import type { QueueStatus } from "../../../common/api/queues/queues.ts";
-import { queueRanges } from "../../../common/api/queues/queues.ts";
+import { queueRanges, unfinishedStates } from "../../../common/api/queues/queues.ts";
 import { lessSafeQueueSettings } from "../../../common/api/queues/settings.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { counted } from "../../../service/explain/types.ts";
@@ -62,7 +62,6 @@ const riskFlags = {
 const allFlags = { ...settingFlags, ...jobFlags, ...riskFlags, ...workFlags };
 
 const anyCount = { min: 0, max: Number.MAX_SAFE_INTEGER };
-const listedStates = ["waiting", "active", "delayed", "blocked", "dead"] as const;
 
 /** Each action with the flags that it takes. */
 const actions = {
@@ -77,6 +76,7 @@ const actions = {
   job: ["wait", "key", "results"],
   history: ["key"],
   finished: ["before", "limit"],
+  jobs: ["offset", "key", "key-prefix", "limit"],
   waiting: ["offset", "key", "key-prefix", "limit"],
   active: ["offset", "key", "key-prefix", "limit"],
   dead: ["offset", "key", "key-prefix", "error", "limit"],
@@ -97,6 +97,7 @@ export const queuesCommand: ProglogCommand = {
     ["proglog queues work senders -- ./send.sh", "run a program for each job"],
     ["proglog queues job senders 7 --wait 30s", "wait for the job at offset 7"],
     ["proglog queues history senders 7", "each attempt of that job"],
+    ["proglog queues jobs senders --key ann", "its unfinished and dead jobs"],
     ["proglog queues dead senders --log emails", "the dead-letter queue (DLQ)"],
     ["proglog queues retry senders --key ann", "retry this key's dead jobs"],
     ["proglog queues retry q --key-prefix acme/", "retry one tenant's dead jobs"],
@@ -189,8 +190,8 @@ function planOf(split: SplitArguments) {
     skip: "skip" in split ? isOn(split, "skip") : undefined,
     force: isOn(split, "force"),
     state:
-      listedStates.find((state) => state === action) ??
-      choiceOf(split, "state", [...listedStates, "any"]) ??
+      (action === "jobs" ? "any" : unfinishedStates.find((state) => state === action)) ??
+      choiceOf(split, "state", [...unfinishedStates, "any"]) ??
       (isOn(split, "delayed") ? "delayed" : "dead"),
     hasLog: "log" in split,
     isAll: isOn(split, "all"),
@@ -342,7 +343,7 @@ async function runOnJobs(
   print: Print,
 ): Promise<void> {
   const filter = { ...selection, timeoutMs, signal };
-  if (action === "retry" || action === "drop" || state === "any") {
+  if (action === "retry" || action === "drop") {
     const drop = async (): Promise<number> =>
       state === "dead" ? queue.dropDead(filter) : queue.cancel({ ...filter, state });
     const retry = state === "dead" ? "retryDead" : "runNow";
@@ -362,10 +363,11 @@ async function runOnJobs(
     return;
   }
   let count = 0;
-  for await (const job of queue[state](filter)) {
+  for await (const job of queue[state === "any" ? "jobs" : state](filter)) {
     if (output.gone.aborted || count === limit) return;
     count += 1;
-    await print(jobJson(job), [jobLine(job, state)]);
+    await print(jobJson(job), [jobLine(job, { showsState: state === "any" })]);
   }
-  if (count === 0) context.complain(`There are no such ${state} jobs.`);
+  const which = state === "any" ? "unfinished or dead" : state;
+  if (count === 0) context.complain(`There are no such ${which} jobs.`);
 }

@@ -3,7 +3,8 @@ import type { JobStatus, QueueStatus } from "../../../../src/common/api/queues/q
 import type { Call } from "../call.ts";
 import type { Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";
-import { skips } from "./queue-ledger.ts";
+import type { Selection } from "./chains.ts";
+import { isNoJob, skips } from "./queue-ledger.ts";
 import type { Cause, JobEvent, TrueQueue } from "./queue-ledger.ts";
 import type { Runs } from "./runs.ts";
 
@@ -11,7 +12,7 @@ import type { Runs } from "./runs.ts";
 interface Asked<T> {
   readonly handle: Handle;
   readonly name: string;
-  readonly call: Call<T>;
+  readonly call: Pick<Call<T>, "beganAt"> & { readonly answer?: { readonly value: T } | undefined };
 }
 
 export class Answers {
@@ -63,6 +64,36 @@ export class Answers {
     if (isPossible && truths.includes(hasEnded ? state : "unfinished")) return;
     const truth = `since step ${beganAt}, it was ${truths.join(", then ")}`;
     world.violate("job-status", `job ${offset} of ${String(queue)} shows ${state}, but ${truth}`);
+  }
+
+  /** `jobs()` has each selected job that existed throughout the call, and has it only once. */
+  checkList(
+    asked: Asked<readonly Pick<JobStatus, "offset" | "state">[]>,
+    { key, keyPrefix }: Pick<Selection, "key" | "keyPrefix">,
+  ): void {
+    const { answer, beganAt } = asked.call;
+    const queue = this.#queueOf(asked);
+    if (answer === undefined || queue === undefined) return;
+    const offsets = answer.value.map(({ offset }) => offset);
+    const selected = queue.log.records.filter(
+      (record) =>
+        !isNoJob(record, beganAt) &&
+        record.key === (key ?? record.key) &&
+        (record.key ?? "").startsWith(keyPrefix ?? ""),
+    );
+    const expected = selected.filter((record) => {
+      if (offsets.includes(record.offset)) return true;
+      const now = this.#stateAfter(queue, record.offset, queue.eventsOf(record.offset).at(-1));
+      return record.at < beganAt && now !== "finished" && !isNoJob(record, Infinity);
+    });
+    const truth = expected.map(({ offset }) => offset).join();
+    if (offsets.join() !== truth)
+      this.#scene.world.violate(
+        "job-list",
+        `${String(queue)} lists ${offsets.join()}, not ${truth}`,
+      );
+    for (const { offset, state } of answer.value)
+      this.checkState({ ...asked, call: { beganAt, answer: { value: { state } } } }, offset);
   }
 
   #stateAfter(queue: TrueQueue, offset: number, event: JobEvent | undefined): string {

@@ -3,7 +3,7 @@
  * each start of a handler, and job-history.ts each change of a job. After the faults, all jobs must
  * get done.
  */
-import type { QueueSettings } from "../../../../src/common/api/queues/queues.ts";
+import type { JobStatus, QueueSettings } from "../../../../src/common/api/queues/queues.ts";
 import {
   optionalQueueDefaults,
   queueSettings,
@@ -55,6 +55,7 @@ export function queues(scene: Scene): Feature {
       set: { weight: 5, run: async (program) => office.set(program) },
       status: { weight: 4, run: async (program) => office.status(program, office.any(program)) },
       select: { weight: 12, run: async (program) => office.select(program) },
+      jobs: { weight: 6, run: async (program) => office.jobs(program) },
       ...(scene.world.plan.badDay && {
         list: { weight: 6, run: async (program) => office.list(program, office.any(program)) },
         setToo: { weight: 8, run: async (program) => office.set(program) },
@@ -383,6 +384,17 @@ class Office {
       `list of ${state} jobs of ${queue.name} through ${String(handle)}`,
       offsetsOf(),
     );
+  }
+
+  async jobs(program: Program): Promise<void> {
+    const { handle, queue } = this.any(program);
+    const key = this.#anyKey(program);
+    const filter = program.random.pick([{}, { key }, { key }, { keyPrefix: key.slice(0, 1) }]);
+    const listed = async (): Promise<Pick<JobStatus, "offset" | "state">[]> =>
+      Array.fromAsync(queue.jobs(filter), ({ offset, state }) => ({ offset, state }));
+    const what = `jobs ${JSON.stringify(filter)} of ${queue.name} through ${String(handle)}`;
+    const call = await program.call(what, listed());
+    this.#answers.checkList({ handle, name: queue.name, call }, filter);
   }
 
   /** Changes dead or delayed jobs. */

@@ -56,6 +56,7 @@ const needs: Readonly<Record<string, Right>> = {
   "post /logs/{name}/queues/{queue}/take": "write",
   "post /logs/{name}/queues/{queue}/settle": "write",
   "post /logs/{name}/queues/{queue}/rewind": "write",
+  "get /logs/{name}/queues/{queue}/unfinished": "read",
   "get /logs/{name}/queues/{queue}/blocked": "read",
   "delete /logs/{name}/queues/{queue}/blocked": "write",
   "get /logs/{name}/queues/{queue}/dead": "read",
