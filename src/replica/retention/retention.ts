@@ -14,7 +14,8 @@ import { retentionOf } from "./retention-of.ts";
 const entryLogsMax = 500;
 
 export interface RetentionParts {
-  readonly replica: Pick<Replica, "isLeader" | "isSettled" | "trim"> & {
+  readonly replica: Pick<Replica, "isLeader" | "isSettled"> & {
+    readonly trim: (trim: readonly LogTrim[]) => Promise<unknown>;
     readonly disk: Pick<Replica["disk"], "retryRemoval">;
     readonly state: { readonly logTable: Pick<Replica["state"]["logTable"], "all" | "settingsOf"> };
   };

@@ -6,10 +6,7 @@ import type { QueueStart } from "../../common/api/queues/queues.ts";
 import { startTimeOf } from "../../common/api/queues/queues.ts";
 import { ProglogError } from "../../common/errors.ts";
 import type { LogService } from "../api.ts";
-import { notApplied } from "../leader.ts";
-
-/** A program that passes the present time may have a clock that is this far ahead. */
-const skewMs = 500;
+import { offsetAtPastTime } from "../records/past-time.ts";
 
 /**
  * @param from It has passed `checkStart`.
@@ -29,16 +26,9 @@ export async function firstJobOf(
     if (from <= endOffset) return from < 0 ? Math.max(0, endOffset + from) : from;
     throw new ProglogError("invalid-request", 'The "from" offset is beyond the end of the log.');
   }
-  const timestampMs = startTimeOf(from) ?? 0;
-  if (timestampMs > nowMs + skewMs) {
-    const what = `A queue can't start at ${new Date(timestampMs).toISOString()}, a future time.`;
-    throw new ProglogError("invalid-request", `${what} To skip all records, use "latest".`);
-  }
-  const start = { kind: "timestamp", timestampMs } as const;
-  const page = await log
-    .list({ from: start, limit: 1, bytesMax: 1, consistency: "local" })
-    .catch(notApplied);
-  return page.records[0]?.offset ?? page.next;
+  const future = (time: string): string =>
+    `A queue can't start at ${time}, a future time. To skip all records, use "latest".`;
+  return offsetAtPastTime(log, startTimeOf(from) ?? 0, { nowMs, future });
 }
 
 function trimmed(from: number, startOffset: number): ProglogError {

@@ -638,6 +638,15 @@ export class CommitLog {
     this.#tail.trim(this.#startOffset);
   }
 
+  /** About how many bytes of the first segment are trimmed records. @throws DamageError */
+  async trimmedBytes(): Promise<number> {
+    await this.write();
+    const [first] = this.#segments;
+    if (first === undefined || first.baseOffset === this.#startOffset) return 0;
+    this.#use(first);
+    return this.#reader.watched(first, async () => first.positionOf(this.#startOffset));
+  }
+
   get #replacesTrimmed(): boolean {
     const { segment } = this.#replacer;
     return segment !== undefined && this.#trimmed.includes(segment);

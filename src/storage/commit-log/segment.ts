@@ -813,6 +813,11 @@ export class Segment {
     }
   }
 
+  /** Position of the last indexed frame at or before an offset. */
+  async positionOf(offset: number): Promise<number> {
+    return this.whileOpen(async () => (await this.#usableIndex()).floor(offset - this.baseOffset));
+  }
+
   /** Position of the last indexed frame with a timestamp before `timestampMs`. */
   async positionBefore(timestampMs: number): Promise<number> {
     const marks = this.#isEvicted ? await this.timeMarks() : undefined;
