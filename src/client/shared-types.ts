@@ -3,6 +3,7 @@
  * part of the package's public interface.
  */
 export type { Compaction, Erasure } from "../common/api/cleaning/removal.ts";
+export type { Trim } from "../common/api/cleaning/trim.ts";
 export type { DamageReport, LostRange } from "../common/api/damage.ts";
 export type {
   CursorConsumer,
@@ -31,6 +32,7 @@ export type {
   SpecChange,
 } from "./core/apply/spec.ts";
 export type { CompactOptions } from "./core/cleaning/removal.ts";
+export type { TrimOptions } from "./core/cleaning/trim.ts";
 export type { ClusterAdmin, ServerInfo } from "./core/cluster-admin.ts";
 export type { AcceptDamageOptions } from "./core/damage.ts";
 export type {

@@ -97,7 +97,7 @@ export class Tickets {
   }
 
   /** The log's end offset as recorded in the request's ticket; Infinity if it isn't recorded. */
-  endOffsetOf({ log, ticket = "" }: In<"changeJobs">): number {
+  endOffsetOf({ log, ticket = "" }: In<"changeJobs" | "trimLog">): number {
     const [, id, endOffset] = /_(\d+)_(\d+)$/.exec(ticket) ?? [];
     return Number(id) === this.#replica.state.logTable.find(log) ? Number(endOffset) : Infinity;
   }

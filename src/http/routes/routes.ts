@@ -18,6 +18,7 @@ import { outcomeRoutes } from "./outcome-routes.ts";
 import { queueRoutes } from "../queues/routes.ts";
 import { readRoutes } from "./read-routes.ts";
 import { removalRoutes } from "../cleaning/removal-routes.ts";
+import { trimRoute } from "../cleaning/trim-route.ts";
 import type { Route } from "./route-table.ts";
 import { scheduleRoutes } from "../queues/schedule-routes.ts";
 import { ticketRoute } from "./ticket-routes.ts";
@@ -45,6 +46,7 @@ export const routes: readonly Route[] = [
   ...logRoutes,
   ...keyRoutes,
   ...removalRoutes,
+  trimRoute,
   ...cursorRoutes,
   ...queueRoutes,
   ...scheduleRoutes,

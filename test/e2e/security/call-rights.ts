@@ -27,7 +27,7 @@ export const restRights: Decisions = {
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
     takeJobs takeTicket transferLeader appendAtomic appendSeries showKeyedJob listFinishedJobs
     checkJobOptions findJobResult showJobHistory runSchedule listKeys shareCursor
-    rewindQueue listBlockedJobs dropBlockedJobs`,
+    trimLog rewindQueue listBlockedJobs dropBlockedJobs`,
 };
 
 export const grpcRights: Decisions = {
@@ -43,7 +43,8 @@ export const grpcRights: Decisions = {
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask
     SettleJobs TakeJobs TakeTicket TransferLeader TrimPartition ProduceAtomic ProduceSeries
     ProduceAtomics GetKeyedJob ListFinishedJobs CheckJobOptions FindJobResult ReadKey Calls
-    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory ShareCursor RewindQueue`,
+    GetAccessDigest GetJobHistory RunSchedule ListKeys GetKeyHistory ShareCursor RewindQueue
+    TrimLog`,
 };
 
 /** SyncGroup, Heartbeat and LeaveGroup need a member's random id, which such a caller can't see. */
