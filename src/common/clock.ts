@@ -33,6 +33,10 @@ export interface Clock {
   setTimer(delayMs: number, fire: () => void): Timer;
   /** See `setRoutineTimer`. Only a simulated clock has this. */
   setRoutineTimer?(delayMs: number, fire: () => void): Timer;
+  /** See `setDueTimer`. Only a simulated clock has this. */
+  setDueTimer?(delayMs: number, fire: () => void, dueMs?: () => number): Timer;
+  /** How much time a test has skipped, which `now` leaves out. Only a simulated clock has this. */
+  readonly sleptMs?: number;
   /**
    * Calls `run` after this turn of the event loop has handled its I/O, so that messages that arrive
    * together are handled together.
@@ -57,6 +61,27 @@ export interface EventLoop {
  */
 export function setRoutineTimer(clock: Clock, delayMs: number, fire: () => void): Timer {
   return clock.setRoutineTimer?.(delayMs, fire) ?? clock.setTimer(delayMs, fire);
+}
+
+/**
+ * Sets the timer for something that is due at a time that a program has chosen. While a test skips
+ * time, the monotonic clock and all other timers stand still (see testing/skips.ts).
+ *
+ * @param dueMs For a timer that may only be a recheck: returns when something is really due, by
+ *   `dueNow`. A skip doesn't stop for such a timer before then, but fires it late.
+ */
+export function setDueTimer(
+  clock: Clock,
+  delayMs: number,
+  fire: () => void,
+  dueMs?: () => number,
+): Timer {
+  return clock.setDueTimer?.(delayMs, fire, dueMs) ?? clock.setTimer(delayMs, fire);
+}
+
+/** The monotonic time plus the time that a test has skipped. `setDueTimer` follows this time. */
+export function dueNow(clock: Clock): number {
+  return clock.now() + (clock.sleptMs ?? 0);
 }
 
 /** Waits for `delayMs`. If the signal aborts first, rejects with the signal's reason. */

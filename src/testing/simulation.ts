@@ -8,6 +8,9 @@
  *
  * Routine events, such as heartbeats, have a timeline of their own. It runs with virtual time,
  * unless `slowdown` holds it back. All other events are always on time.
+ *
+ * All machines can also sleep together (skips.ts). `nowMs` doesn't count that time, so a sleep
+ * brings no event closer, except for due timers.
  */
 import { assert } from "../common/assert.ts";
 import { EventQueue } from "./event-queue.ts";
@@ -18,16 +21,27 @@ export type { EventOwner, SimulatedEvent };
 /** Drives a run: calls the function after all microtasks, as `setImmediate` does. */
 export type AfterMicrotasks = (run: () => void) => void;
 
+/** A timer that counts the time in which the machines sleep. */
+export interface DueTimer {
+  /** The time until it has something to do. */
+  readonly leftMs: () => number;
+  /** Moves the timer earlier, because the machines have slept for this long. */
+  readonly hasten: (ms: number) => void;
+}
+
 export class Simulation {
   /** How many times slower than virtual time the routine runs, from now until the next event. */
   slowdown: () => number = () => 1;
   /** Wall-clock time at the start, in milliseconds since 1970. */
   readonly epochMs: number;
+  /** The due timers that are set. The processes add and remove them. */
+  readonly dueTimers = new Set<DueTimer>();
   readonly #afterMicrotasks: AfterMicrotasks;
   readonly #exact = new EventQueue();
   /** The times of these events are on the routine's timeline. */
   readonly #routine = new EventQueue();
   #skippedMs = 0;
+  #sleptMs = 0;
   #nowMs = 0;
   #sequence = 0;
   #stepCount = 0;
@@ -38,7 +52,7 @@ export class Simulation {
     this.#afterMicrotasks = afterMicrotasks;
   }
 
-  /** Virtual milliseconds since the start. */
+  /** Virtual milliseconds since the start, without `sleptMs`. */
   get nowMs(): number {
     return this.#nowMs;
   }
@@ -46,6 +60,17 @@ export class Simulation {
   /** How far the routine's timeline has fallen behind virtual time. */
   get skippedMs(): number {
     return this.#skippedMs;
+  }
+
+  /** How long the machines have slept. */
+  get sleptMs(): number {
+    return this.#sleptMs;
+  }
+
+  /** Lets all machines sleep for this long. Only wall clocks, uptimes and due timers notice it. */
+  sleep(ms: number): void {
+    this.#sleptMs += ms;
+    for (const timer of this.dueTimers) timer.hasten(ms);
   }
 
   /** Number of events run. */

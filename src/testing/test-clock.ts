@@ -45,8 +45,7 @@ export function testClock(time: VirtualTime, describe: (what: string) => Error):
   return {
     now: () => time.nowMs,
     wallNow: () => time.clock.wallNow(),
-    setTimer: (delayMs, fire) =>
-      time.clock.setTimer(waitMsOf(delayMs), () => callSafely(fire, end)),
+    setTimer: (delayMs, fire) => time.setTimer(waitMsOf(delayMs), () => callSafely(fire, end)),
     sleep: async (delayMs, signal) => time.advance(waitMsOf(delayMs), signal),
   };
 }

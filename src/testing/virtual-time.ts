@@ -72,6 +72,7 @@ export class VirtualTime {
   #operationMs = 0;
   /** For loops alone, time moves up to here. */
   #fetchedMs = 0;
+  #disturbedMs = 0;
   /** True once loops alone have waited for `realWaitMs`. */
   #isLoopAwaited = false;
   #standstill: Timer | undefined;
@@ -86,9 +87,24 @@ export class VirtualTime {
     this.clock = new SimulatedProcess(this.simulation);
   }
 
-  /** Virtual milliseconds since the start. */
+  /** Virtual milliseconds since the start, including skipped time. */
   get nowMs(): number {
-    return this.simulation.nowMs;
+    return this.simulation.nowMs + this.simulation.sleptMs;
+  }
+
+  /** True while the program awaits a call to the cluster. */
+  get isCallAwaited(): boolean {
+    return this.#counts.operation > 0;
+  }
+
+  /** The time since the test last caused or ended a fault. */
+  get calmMs(): number {
+    return this.nowMs - this.#disturbedMs;
+  }
+
+  /** Sets a timer of the program. Skipped time counts. */
+  setTimer(delayMs: number, fire: () => void): Timer {
+    return this.clock.setDueTimer(delayMs, fire);
   }
 
   /** Moves time until the promise settles, and returns its value or throws its error. */
@@ -110,7 +126,7 @@ export class VirtualTime {
 
   /** Lets this much virtual time pass. */
   async advance(ms: number, signal?: AbortSignal): Promise<void> {
-    await this.wait(sleep(this.clock, ms, signal), "time");
+    await this.wait(sleep(this, ms, signal), "time");
   }
 
   /** Lets time pass until the condition is true. @returns False if the time ran out first. */
@@ -126,6 +142,7 @@ export class VirtualTime {
 
   /** The test has caused or ended a fault, so loops may need longer for their next record. */
   disturb(): void {
+    this.#disturbedMs = this.nowMs;
     this.#fetchedMs = this.nowMs + recoverMs;
     if (this.#waits.size > 0) this.#move();
   }

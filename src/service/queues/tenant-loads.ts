@@ -10,6 +10,7 @@
  * Tested in `test/unit/service/queues/tenants.test.ts`: "tenantActiveMax holds across workers,
  * priorities and elections".
  */
+import { setDueTimer } from "../../common/clock.ts";
 import type { Clock, Timer } from "../../common/clock.ts";
 import { Heap } from "../heap.ts";
 import { noKey } from "./job-keys.ts";
@@ -190,9 +191,11 @@ export class TenantLoads {
     this.#timer?.cancel();
     this.#timer = undefined;
     if (nextMs === undefined) return;
-    this.#timer = clock.setTimer(Math.ceil(nextMs - passedMs), () => {
+    const fire = (): void => {
       this.#endIntervals();
       onChange();
-    });
+    };
+    // An interval is short, so a test skips no time while one lasts.
+    this.#timer = setDueTimer(clock, Math.ceil(nextMs - passedMs), fire, () => -Infinity);
   }
 }

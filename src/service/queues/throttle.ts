@@ -12,6 +12,7 @@
  */
 import { optionalQueueDefaults } from "../../common/api/queues/settings.ts";
 import { assert, present } from "../../common/assert.ts";
+import { dueNow } from "../../common/clock.ts";
 import type { EarlierStarts } from "../../storage/checkpoint/rows.ts";
 import type { BacklogParts } from "./backlog.ts";
 import type { Holders } from "./holders.ts";
@@ -68,7 +69,7 @@ export class Throttle {
     terms.push({ atMs: nowMs, count: merged + (queue.reserved ?? 0) });
     for (const { atMs, count } of terms) {
       if (count === 0) continue;
-      const lastMs = clock.now() - Math.max(0, nowMs - atMs - toleranceMs);
+      const lastMs = dueNow(clock) - Math.max(0, nowMs - atMs - toleranceMs);
       this.#bursts.push({ firstMs: -Infinity, lastMs, count, atMs: Math.min(atMs, nowMs) });
       this.#count += count;
       this.#earlierCount += count;
@@ -113,9 +114,8 @@ export class Throttle {
 
   /** Refunds starts counted at `startedMs` whose jobs were never sent to a worker. */
   unsent(count: number, startedMs: number): void {
-    const burst = this.#bursts.find(
-      ({ atMs, lastMs }) => atMs === undefined && lastMs >= startedMs,
-    );
+    const sinceMs = startedMs + (this.#parts.clock.sleptMs ?? 0);
+    const burst = this.#bursts.find(({ atMs, lastMs }) => atMs === undefined && lastMs >= sinceMs);
     if (burst === undefined) return;
     const taken = Math.min(count, burst.count);
     burst.count -= taken;
@@ -123,7 +123,7 @@ export class Throttle {
   }
 
   #add(count: number): void {
-    const nowMs = this.#parts.clock.now();
+    const nowMs = dueNow(this.#parts.clock);
     const last = this.#bursts.at(-1);
     this.#count += count;
     if (last !== undefined && nowMs - last.firstMs < this.#limits.startsPerMs / burstsMax) {
@@ -134,7 +134,7 @@ export class Throttle {
 
   #forgetOld(): void {
     const { startsMax, startsPerMs } = this.#limits;
-    const oldMs = startsMax === 0 ? Infinity : this.#parts.clock.now() - startsPerMs;
+    const oldMs = startsMax === 0 ? Infinity : dueNow(this.#parts.clock) - startsPerMs;
     while ((this.#bursts[0]?.lastMs ?? Infinity) < oldMs) {
       const { count, atMs } = present(this.#bursts.shift(), "an old burst is in the list");
       this.#count -= count;
@@ -142,7 +142,7 @@ export class Throttle {
     }
   }
 
-  /** Gives back starts that aren't used. @returns When to call again, by the monotonic clock. */
+  /** Gives back starts that aren't used. @returns When to call again, by `dueNow`. */
   tidy(): number {
     const { queue, clock } = this.#parts;
     if ((queue.reserved ?? 0) === 0 && queue.earlier === undefined) return Infinity;
@@ -151,22 +151,22 @@ export class Throttle {
     const hasSpare =
       (queue.reserved ?? 0) > this.#ownCount ||
       (queue.earlier !== undefined && this.#earlierCount === 0);
-    if (hasSpare && clock.now() >= spareUntilMs) this.#reserve(this.#ownCount);
+    if (hasSpare && dueNow(clock) >= spareUntilMs) this.#reserve(this.#ownCount);
     const oldMs = (this.#bursts[0]?.lastMs ?? Infinity) + this.#limits.startsPerMs + 1;
-    return hasSpare && clock.now() < spareUntilMs ? Math.min(oldMs, spareUntilMs) : oldMs;
+    return hasSpare && dueNow(clock) < spareUntilMs ? Math.min(oldMs, spareUntilMs) : oldMs;
   }
 
   #reserve(count: number): void {
     const { queue, clock, change, tasks } = this.#parts;
     tasks.start("starts", async () => {
       this.#proposed = Math.min(this.#proposed, count);
-      this.#proposedMs = clock.now();
+      this.#proposedMs = dueNow(clock);
       const earlier = this.#bursts.flatMap(({ atMs, count: own }): EarlierStarts[] =>
         atMs === undefined ? [] : [{ atMs, count: own }],
       );
       const more = earlier.length > 0 && { earlier };
       await change({ type: "reserve", queue: queue.queue, count, ...more }, 1 + earlier.length);
-      [this.#proposed, this.#proposedMs] = [Infinity, clock.now()];
+      [this.#proposed, this.#proposedMs] = [Infinity, dueNow(clock)];
     });
   }
 }

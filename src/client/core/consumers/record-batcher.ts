@@ -4,6 +4,7 @@
  * Invariant: the program learns of a position in the log, through progress, a callback or an error,
  * only after it has handled all earlier records. Otherwise, it could move a cursor past them.
  */
+import { setDueTimer } from "../../../common/clock.ts";
 import type { Clock, Timer } from "../../../common/clock.ts";
 import { isBytes } from "../../../common/realms.ts";
 
@@ -94,7 +95,7 @@ export class RecordBatcher<Item extends { readonly offset: number }> {
       if (this.#batch === list) this.#endBatch();
     };
     if (waitMs === 0) clock.defer(end);
-    else this.#timer = clock.setTimer(waitMs, end);
+    else this.#timer = setDueTimer(clock, waitMs, end);
   }
 
   #endBatch(): boolean {

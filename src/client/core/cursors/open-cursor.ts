@@ -5,6 +5,7 @@
  */
 import { hasOtherFilter, otherFilterError } from "../../../common/api/cursors/filters.ts";
 import type { CursorDescription } from "../../../common/api/log-description.ts";
+import { dueNow } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { waitWarning } from "../cluster-rules.ts";
 import type { Fingerprint } from "../consumers/bookmark.ts";
@@ -106,14 +107,14 @@ export async function claimCursor(
 ): Promise<CursorDescription> {
   const { name, claimTimeoutMs = Infinity } = parts;
   const { clock } = log.calls.parts;
-  const untilMs = clock.now() + claimTimeoutMs;
+  const untilMs = dueNow(clock) + claimTimeoutMs;
   // The first try doesn't wait in line, so that the consumer can say whom it waits for.
   let isWaiting = false;
   for (let found = first; ; found = await openCursor(log, parts, limits())) {
     // If the cursor already has our holder name, an earlier try succeeded and its answer was lost.
     // This is certain only for a random name: a program may give two consumers the same name.
     if (found.holder === holder && parts.holder === undefined) return found;
-    const leftMs = Math.max(0, Math.ceil(untilMs - clock.now()));
+    const leftMs = Math.max(0, Math.ceil(untilMs - dueNow(clock)));
     const waitMs = isWaiting ? Math.min(claimWaitMs, leftMs) : 0;
     const claim = { id: found.id, holder, waitMs, leaseMs, filter: filterFor(found, parts) };
     const request = { type: "claim", log: log.name, name, ...claim } as const;
@@ -127,7 +128,7 @@ export async function claimCursor(
       // Try again if the cursor is still taken, or if it was deleted and has to be recreated.
       const mayPass = error.code === "cursor-taken" || error.code === "unknown-cursor";
       if (!mayPass && error.outcome !== "unknown") throw error;
-      if (clock.now() >= untilMs) throw lateClaim(error, claimTimeoutMs);
+      if (dueNow(clock) >= untilMs) throw lateClaim(error, claimTimeoutMs);
       if (error.code !== "cursor-taken" || isWaiting) continue;
       if (untilMs === Infinity) reportWait(log, name, error);
       isWaiting = true;

@@ -5,6 +5,7 @@
  * to stop can't finish its job.
  */
 import { queueRanges } from "../../../common/api/queues/queues.ts";
+import { setDueTimer } from "../../../common/clock.ts";
 import type { Clock } from "../../../common/clock.ts";
 import { formatValue } from "../../../common/format-value.ts";
 import { SmallSet } from "../../../common/small-map.ts";
@@ -78,7 +79,7 @@ export class Attempts<Job extends AnyJob> {
     let thrown: Thrown | undefined;
     this.#running.add(held);
     if (timeoutMs !== undefined) {
-      held.timer = clock.setTimer(timeoutMs, () => {
+      held.timer = setDueTimer(clock, timeoutMs, () => {
         const detail = `The job has run for longer than ${timeoutMs} ms (timeoutMs).`;
         this.#stop(held, new DOMException(messageIn(detail, held.context), "TimeoutError"));
       });

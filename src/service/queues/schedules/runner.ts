@@ -6,6 +6,7 @@
  * its first planned time in the future, so one run replaces all that were missed in an outage.
  */
 import { scheduledAtHeader } from "../../../common/api/queues/schedules.ts";
+import { dueNow, setDueTimer } from "../../../common/clock.ts";
 import type { Clock, Timer } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { Heap } from "../../heap.ts";
@@ -103,7 +104,9 @@ export class Runner {
     if (this.#isPolling || this.#signal.aborted) return;
     this.#timer?.cancel();
     this.#awaitedMs = awaitedMs;
-    this.#timer = this.#parts.clock.setTimer(delayMs, () => void this.#poll());
+    const { clock, replica } = this.#parts;
+    const dueMs = (): number => dueNow(clock) + awaitedMs - replica.nowMs();
+    this.#timer = setDueTimer(clock, delayMs, () => void this.#poll(), dueMs);
   }
 
   /** Starts the runs that are due, and sets the timer for the next one. */
