@@ -25,6 +25,7 @@ export function explainReaders(facts: ReaderFacts): Finding[] {
     ...explainWaiting(facts),
     ...explainPartial(facts),
     ...explainFailed(facts),
+    ...explainPostponed(facts),
     ...explainEvents(facts),
     ...explainHeld(facts),
     ...explainSchedules(facts),
@@ -154,6 +155,17 @@ function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
   ];
 }
 
+function explainPostponed(facts: ReaderFacts): Finding[] {
+  const postponed = worstFirst(facts.postponed, "postponedMs");
+  return warning("jobs-postponed", postponed, (first) => [
+    `Handlers have postponed ${total(postponed, "count", "job")} of ${namesOf(postponed)} for ` +
+      `hours with RetryAfter. Job ${first.offset} of ${first.name} has been postponed for ` +
+      `${timeText(first.postponedMs)}.`,
+    "RetryAfter costs no attempt, so this can go on forever. Check what the job waits for, or " +
+      `cancel it. To see its key, run ${command("jobs", first)} --offset ${first.offset}`,
+  ]);
+}
+
 function explainEvents({ troubles }: ReaderFacts): Finding[] {
   const faulty = troubles.filter(({ eventsFault }) => eventsFault !== undefined);
   const full = troubles.flatMap(({ log, name, eventsDropped: count }) =>
@@ -227,7 +239,7 @@ function explainCursors({ readers }: ReaderFacts): Finding[] {
       `Up to ${counted(lag, "record")} are waiting for ${readerNames(behind)}.`,
       log === undefined
         ? "Run proglog groups to see whether each group has members, and whether its lag falls."
-        : "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody " +
+        : "Run proglog cursors to see whether each one moves. Delete cursors that nobody " +
           "uses.",
     ]),
   ];

@@ -68,6 +68,7 @@ export const findingTable = {
   "queue-on-partition": "a queue gets the jobs of only one of its topic's partitions",
   "jobs-dead": "a queue has jobs that failed permanently",
   "jobs-blocked": "in a queue with strict order, jobs wait behind a dead job of their key",
+  "jobs-postponed": "a handler has postponed a job with RetryAfter for at least two hours",
   "jobs-not-counted": "the leader couldn't count the waiting jobs in time",
   "retention-held": "retention keeps expired records, because a queue hasn't finished them",
   "schedule-late": "the run of a schedule is more than a minute late",

@@ -86,6 +86,8 @@ interface FailureContext {
   readonly isSuspect: boolean;
   /** The text of the lease, if the job's row must have it. */
   readonly keptLease?: string | undefined;
+  /** True if the cluster's format has `postponedAtMs`. */
+  readonly storesPostponement?: boolean;
   /** The cluster's time. */
   readonly nowMs: number;
   readonly random: Pick<Random, "next">;
@@ -95,8 +97,9 @@ interface FailureContext {
 export function afterFailure(
   lease: Pick<Lease, "offset" | "attempt" | "hash">,
   failure: Failure,
-  { settings, rules = {}, parked, isSuspect, keptLease, nowMs, random }: FailureContext,
+  context: FailureContext,
 ): ParkedJob {
+  const { settings, rules = {}, parked, isSuspect, keptLease, nowMs, random } = context;
   const { offset, attempt, hash } = lease;
   const level = parked === undefined ? priorityRankOf(rules.priority) : (parked.level ?? 0);
   const { attempts: attemptsMax = parked?.attemptsMax, backoffMs = settings.backoffMs } = rules;
@@ -112,8 +115,17 @@ export function afterFailure(
     ...(keptLease !== undefined && { lease: keptLease }),
   };
   if (failure.giveUp === true) return { ...job, state: "dead" };
-  if (failure.retryMs !== undefined)
-    return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
+  // An attempt that doesn't count, as in a deploy, doesn't end a series of postponements.
+  const { postponedAtMs } = parked ?? {};
+  const uncounted = {
+    ...job,
+    attempts: attempt - 1,
+    ...(postponedAtMs !== undefined && { postponedAtMs }),
+  };
+  if (failure.retryMs !== undefined) {
+    const since = context.storesPostponement === true && { postponedAtMs: postponedAtMs ?? nowMs };
+    return { ...uncounted, atMs: nowMs + failure.retryMs, ...since };
+  }
   if ((attemptsMax ?? settings.attempts) === 1) {
     const error = failure.interrupted === true ? `${job.error} ${onlyAttempt}` : job.error;
     return { ...job, state: "dead", ...(error && { error: cutToBytes(error, jobErrorBytesMax) }) };
@@ -121,13 +133,9 @@ export function afterFailure(
   const isLast = attempt >= (attemptsMax ?? settings.attempts);
   // A suspect keeps its error, and so still runs alone.
   if (failure.interrupted === true)
-    return {
-      ...job,
-      attempts: attempt - 1,
-      ...(isSuspect && { error: parked?.error ?? expiryError }),
-    };
+    return { ...uncounted, ...(isSuspect && { error: parked?.error ?? expiryError }) };
   // The job didn't run alone, so another one may have caused the crash.
-  if (isLast && failure === crash && !isSuspect) return { ...job, attempts: attempt - 1 };
+  if (isLast && failure === crash && !isSuspect) return uncounted;
   if (isLast) return { ...job, state: "dead" };
   if (failure.backoffMs !== undefined) return { ...job, atMs: nowMs + failure.backoffMs };
   // Jobs that failed together shouldn't all come back together.
