@@ -15,7 +15,7 @@ import { usePoll } from "../data/poll.ts";
 import type { Round } from "../data/poll.ts";
 import { visible } from "../data/record-text.ts";
 import { Problem, problemOf } from "../data/requests.ts";
-import { jobPath, listedStates } from "./jobs.tsx";
+import { jobPath } from "./jobs.tsx";
 import type { InQueue } from "./jobs.tsx";
 
 const typed = { type: "text", spellcheck: false, autocapitalize: "off" } as const;
@@ -38,12 +38,10 @@ async function findByKey(
     ({ jobs } = await read("jobs"));
   } catch (error) {
     if (problemOf(error).code !== "keys-not-kept") throw error;
-    const pages = await Promise.all(
-      listedStates.map(async (state) => read(state, { limit: sampledJobsMax })),
-    );
+    const page = await read("unfinished", { limit: sampledJobsMax });
     // The newest job may be on a later page.
-    if (pages.some(({ next }) => next !== null)) throw error;
-    jobs = pages.flatMap((page) => page.jobs);
+    if (page.next !== null) throw error;
+    ({ jobs } = page);
     detail = `No unfinished job has the key ${key}. Finding others needs "Index by key".`;
     code = "keys-not-kept";
   }

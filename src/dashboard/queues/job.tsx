@@ -12,7 +12,7 @@ import type { HistoryPage } from "../../common/api/queues/job-events.ts";
 import type { LogDescription } from "../../common/api/log-description.ts";
 import type { JobStatus, QueueStatus } from "../../common/api/queues/queues.ts";
 import { Refusal, useRefusal } from "../components/actions.tsx";
-import { Card, Facts, Heading, LoadStatus } from "../components/basics.tsx";
+import { Card, Facts, Heading, LoadStatus, Step } from "../components/basics.tsx";
 import type { Fact } from "../components/basics.tsx";
 import { StateChip } from "./record-jobs.tsx";
 import { Whole } from "../components/record.tsx";
@@ -89,6 +89,16 @@ function Job(props: {
   return (
     <>
       <Heading {...props.heading} beside={chip}>
+        {record?.key !== undefined && !isLoading(status) && (
+          <Step
+            to={linkTo(["logs", log.name, "queues", queue.name], {
+              tab: "unfinished",
+              key: record.key,
+            })}
+          >
+            Jobs of this key
+          </Step>
+        )}
         {record && !isLoading(status) && (
           <AddJob queue={queue} log={log} original={record} refusal={refusal} />
         )}

@@ -24,7 +24,7 @@ import { rateOf, withPoint } from "../data/samples.ts";
 import type { Point } from "../data/samples.ts";
 import { AddJob } from "./job-form.tsx";
 import { FrequentErrors, JobFilter, OpenJob } from "./job-search.tsx";
-import { DelayedJobs, FinishedJobs, Jobs, listedStates } from "./jobs.tsx";
+import { DelayedJobs, FinishedJobs, Jobs, listedStates, UnfinishedJobs } from "./jobs.tsx";
 import { EventsOffer, Trends } from "./events.tsx";
 import { QueueSettings } from "./settings.tsx";
 import { countsOf } from "./queues.tsx";
@@ -123,7 +123,7 @@ function Parts(
   const { queue, log, refusal } = props;
   const { tab: named, key, prefix, period } = address.value.query;
   const tab =
-    [...listedStates, "finished", "workers", "schedules", "settings"].find(
+    [...listedStates, "unfinished", "finished", "workers", "schedules", "settings"].find(
       (one) => one === named,
     ) ?? "dead";
   const state = listedStates.find((one) => one === tab);
@@ -143,16 +143,18 @@ function Parts(
           ["delayed", "Delayed", count(queue.delayed)],
           ["waiting", "Waiting", count(queue.waiting)],
           ["active", "Active", count(queue.active)],
+          ["unfinished", "All states"],
           ["finished", "Finished"],
           ["workers", "Workers", count(queue.workers.length)],
           ["schedules", "Schedules"],
           ["settings", "Settings"],
         ]}
       />
-      {state && <JobFilter hasError={state === "dead"} />}
+      {(state !== undefined || tab === "unfinished") && <JobFilter hasError={state === "dead"} />}
       {state === "dead" && <FrequentErrors queue={queue} />}
       {state === "delayed" && <DelayedJobs queue={queue} refusal={refusal} />}
       {state && state !== "delayed" && <Jobs queue={queue} list={state} refusal={refusal} />}
+      {tab === "unfinished" && <UnfinishedJobs queue={queue} refusal={refusal} />}
       {tab === "finished" && <FinishedJobs queue={queue} />}
       {tab === "workers" && (
         <Card title="Workers">

@@ -57,6 +57,28 @@ test("a filter by key limits the lists and the buttons for all jobs", async () =
   await stage.shows("#jobs tbody tr:nth-child(2)", /^2\s+ann/);
 });
 
+test("lists a key's jobs in all states, and changes each by its state", async () => {
+  const client = new HttpClient({ servers: [stage.url] });
+  onTestFinished(async () => client.close());
+  const queue = client.log("runs", { create: true }).queue("q", { attempts: 1, order: "none" });
+  await queue.addBatch(["bad", "slow"].map((data) => ({ data, key: "run-1" })));
+  const handler = async ({ offset }: { offset: number }) =>
+    offset === 0 ? Promise.reject(new Error("unreadable")) : new Promise(() => {});
+  queue.work(handler, { concurrency: 1, onError: () => {} });
+  await queue.add("other", { key: "run-2" });
+  await queue.add("timer", { key: "run-1", delayMs: 3_600_000 });
+  await queue.add("next", { key: "run-1" });
+  await stage.open("logs/runs/queues/q/jobs/0");
+  await stage.press(stage.link("Jobs of this key"));
+  const rows =
+    /^0\s+run-1\s+dead[^]*1\s+run-1\s+active[^]*3\s+run-1\s+delayed[^]*4\s+run-1\s+waiting/;
+  await stage.shows("#jobs tbody", rows);
+  expect(await stage.page.locator("#jobs tbody tr").count()).toBe(4);
+  await expectSound();
+  await stage.press(stage.button("Run job 3"));
+  await stage.shows("#jobs tbody", /3\s+run-1\s+waiting/);
+});
+
 test("one tenant's jobs are listed, retried and dropped, and fit 1280 px", async () => {
   const client = new HttpClient({ servers: [stage.url] });
   onTestFinished(async () => client.close());

@@ -3,6 +3,22 @@ import type { Mutant } from "./mutant.ts";
 
 export const queueMutants: readonly Mutant[] = [
   {
+    name: "job-list-lacks-delayed-jobs",
+    rule: "R-L5",
+    why: "`jobs()` leaves out the jobs of one state",
+    file: "src/service/queues/job-calls.ts",
+    find: 'if (state === "finished" || (wanted',
+    replace: 'if (state === "finished" || (state === "delayed" && wanted === "any") || (wanted',
+  },
+  {
+    name: "job-list-has-other-keys",
+    rule: "R-L5",
+    why: "`jobs()` ignores its key prefix",
+    file: "src/service/queues/job-calls.ts",
+    find: "if (!isJob(record) || !hasKey(record, request)) {",
+    replace: "if (!isJob(record)) {",
+  },
+  {
     name: "queue-result-leaves-its-job-open",
     rule: "R-L6",
     why: "a job whose result is in the log runs again",
