@@ -24,6 +24,17 @@ export const logFlag = {
   defaultDescription: "$PROGLOG_LOG, or default",
 } as const;
 
+/** `--log` of a command whose list covers all logs without it. */
+export const listLogFlag = {
+  ...logFlag,
+  defaultDescription: "$PROGLOG_LOG; else all in a list, or default",
+} as const;
+
+/** True if a list covers all logs: it has `--all`, or neither `--log` nor `PROGLOG_LOG`. */
+export function coversAllLogs(split: SplitArguments, env: NodeJS.ProcessEnv): boolean {
+  return isOn(split, "all") || !("log" in split || (env["PROGLOG_LOG"] ?? "") !== "");
+}
+
 /** For a surplus argument, which is often the name of a log. */
 export const logAdvice = "To name a log, use --log NAME.";
 

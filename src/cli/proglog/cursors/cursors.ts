@@ -1,5 +1,6 @@
 /**
- * `proglog cursors`: lists, sets and deletes the cursors of a log, or lists those of all logs.
+ * `proglog cursors`: lists, sets and deletes the cursors of a log. Without `--log`, the list covers
+ * all logs.
  *
  * Like the client's `setCursor`, `set` creates the cursor if it doesn't exist. So you can choose
  * where a new reader starts.
@@ -16,14 +17,14 @@ import type { SplitArguments } from "../../proglog-node/node-flags.ts";
 import type { ProglogCommand, RunCommand, Session } from "../command.ts";
 import { noneIfForbidden } from "../command.ts";
 import { exitCodes } from "../exit-codes.ts";
-import { isOn, logAdvice, logFlag } from "../flags.ts";
+import { coversAllLogs, isOn, listLogFlag, logAdvice } from "../flags.ts";
 import { escapeLine } from "../queues/lines.ts";
 import { logsWithHoles } from "../records/partitions.ts";
 import { bounded, boundForms, isCountFromEnd, parseBound, pastHoles } from "../records/ranges.ts";
 import { tableLines } from "../table.ts";
 
 type Action =
-  | { readonly type: "list"; readonly isAll: boolean }
+  | { readonly type: "list" }
   | {
       readonly type: "set";
       readonly name: string;
@@ -40,8 +41,8 @@ export const cursorsCommand: ProglogCommand = {
   takesLog: true,
   summary: "List, set or delete cursors of a log",
   examples: [
+    ["proglog cursors", "the cursors of all logs"],
     ["proglog cursors --log orders", "each consumer's position"],
-    ["proglog cursors --all", "the cursors of all logs"],
     ["proglog cursors set billing 120", "create a cursor, or move it forward"],
     ["proglog cursors set billing earliest --reset", "replay from the start"],
     ["proglog cursors set billing -1h --reset", "replay the last hour"],
@@ -54,17 +55,14 @@ export const cursorsCommand: ProglogCommand = {
       .positional("action", { type: "string", describe: "list, set or delete" })
       .positional("name", { type: "string", describe: "Name of the cursor" })
       .positional("offset", { type: "string", describe: `The next record to read: ${boundForms}` })
-      .option("log", logFlag)
-      .option("all", { boolean: true, describe: "List the cursors of all logs" })
+      .option("log", listLogFlag)
+      .option("all", { boolean: true, describe: "list: all logs, despite $PROGLOG_LOG" })
       .option("reset", { boolean: true, describe: "Allow moving the cursor backwards" })
       .option("json", {
         boolean: true,
         describe: "Print the cursors, or the changed one, as JSON",
       }),
-  plan: (split) => {
-    const action = actionOf(split);
-    return talkOf(action, isOn(split, "json"));
-  },
+  plan: (split) => talkOf(actionOf(split), split),
 };
 
 /** @throws UsageError */
@@ -82,7 +80,7 @@ function actionOf(split: SplitArguments): Action {
   if (isAll && type !== "list") throw new UsageError("Only cursors list takes --all.");
   if (isAll && "log" in split) throw new UsageError("Use either --all or --log.");
   if (type === "list") {
-    if (name === undefined) return { type, isAll };
+    if (name === undefined) return { type };
     throw new UsageError(
       `cursors list shows all cursors of the log; it takes no name. ${logAdvice}`,
     );
@@ -97,19 +95,22 @@ function actionOf(split: SplitArguments): Action {
   throw new UsageError(`cursors set needs the next record to read: ${boundForms}.`);
 }
 
-function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
+function talkOf(action: Action, split: SplitArguments): RunCommand {
+  const isJsonPrinted = isOn(split, "json");
   return async (session) => {
     const { client, logName, timeoutMs, stopping: signal, output, context } = session;
     const limits = { timeoutMs, signal };
     const log = client.log(logName);
     if (action.type === "list") {
       const asked = { ...limits, withLagMs: true };
-      const cursors = await (action.isAll ? client.allCursors(asked) : log.cursors(asked));
+      const isAll = coversAllLogs(split, context.env);
+      const cursors = await (isAll ? client.allCursors(asked) : log.cursors(asked));
+      const hasLogs = isOn(split, "all") || (isAll && cursors.some((one) => one.log !== logName));
       const lines = isJsonPrinted
         ? [JSON.stringify(cursors)]
-        : [...cursorLines(cursors, action.isAll), ...consumerLines(cursors, action.isAll)];
+        : [...cursorLines(cursors, hasLogs), ...consumerLines(cursors, hasLogs)];
       for (const line of lines) await output.line(escapeLine(line));
-      if (action.isAll && !isJsonPrinted && cursors.some(({ group }) => group !== undefined)) {
+      if (isAll && !isJsonPrinted && cursors.some(({ group }) => group !== undefined)) {
         context.complain(`A Kafka group has a cursor in each partition. ${groupsAdvice}`);
       }
     } else if (action.type === "set") {

@@ -18,11 +18,12 @@ import type { ProglogCommand, Session } from "../command.ts";
 import { exitCodes } from "../exit-codes.ts";
 import {
   choiceOf,
+  coversAllLogs,
   durationOf,
   integerOf,
   isOn,
+  listLogFlag,
   logAdvice,
-  logFlag,
   textFlag,
   textOf,
   textsOf,
@@ -111,7 +112,7 @@ export const queuesCommand: ProglogCommand = {
       .positional("action", { type: "string", describe: Object.keys(actions).join(", ") })
       .positional("name", { type: "string", describe: "Name of the queue" })
       .positional("job", { type: "string", describe: "job, history: its offset" })
-      .options({ log: logFlag, ...flagsFor(next) })
+      .options({ log: listLogFlag, ...flagsFor(next) })
       .option("json", { boolean: true, describe: "Print JSON; for jobs, one per line" }),
   plan: (split) => {
     const plan = planOf(split);
@@ -122,8 +123,7 @@ export const queuesCommand: ProglogCommand = {
           await session.output.line(escapeLine(line));
         }
       };
-      const hasLog = plan.hasLog || (session.context.env["PROGLOG_LOG"] ?? "") !== "";
-      if (plan.action === "list" && (plan.isAll || !hasLog)) {
+      if (plan.action === "list" && coversAllLogs(split, session.context.env)) {
         await listAll(plan, session, print);
       } else {
         await run(plan, session, print);
@@ -193,8 +193,6 @@ function planOf(split: SplitArguments) {
       (action === "jobs" ? "any" : unfinishedStates.find((state) => state === action)) ??
       choiceOf(split, "state", [...unfinishedStates, "any"]) ??
       (isOn(split, "delayed") ? "delayed" : "dead"),
-    hasLog: "log" in split,
-    isAll: isOn(split, "all"),
   } as const;
 }
 

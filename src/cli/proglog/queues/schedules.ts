@@ -10,6 +10,7 @@ import { formatDuration } from "../../../common/text/duration.ts";
 import { UsageError } from "../../../common/usage-error.ts";
 import { hasCode } from "../../../client/core/errors.ts";
 import { JsonValue } from "../../../client/grpc/record.ts";
+import { openingName } from "../../../common/api/log-description.ts";
 import type {
   ListedSchedule,
   Schedule,
@@ -24,11 +25,12 @@ import type { SplitArguments } from "../../proglog-node/node-flags.ts";
 import type { ProglogCommand, Session } from "../command.ts";
 import { exitCodes } from "../exit-codes.ts";
 import {
+  coversAllLogs,
   durationOf,
   integerOf,
   isOn,
+  listLogFlag,
   logAdvice,
-  logFlag,
   pairsOf,
   refuseMangled,
   textFlag,
@@ -78,7 +80,7 @@ export const schedulesCommand: ProglogCommand = {
       .positional("action", { type: "string", describe: actions.join(", ") })
       .positional("name", { type: "string", describe: "Name of the schedule" })
       .positional("value", { type: "string", describe: "set: the value of its records" })
-      .options({ log: logFlag, ...setFlags })
+      .options({ log: listLogFlag, ...setFlags })
       .option("all", { boolean: true, describe: "list: all logs, despite $PROGLOG_LOG" })
       .option("limit", { ...textFlag, describe: "list: how many; by default all" })
       .option("json", { boolean: true, describe: "Print JSON" }),
@@ -171,11 +173,9 @@ async function list(
   session: Session,
 ): ReturnType<Step> {
   const { client, logName, timeoutMs, stopping: signal, context } = session;
-  const hasLog = "log" in split || (context.env["PROGLOG_LOG"] ?? "") !== "";
-  const all =
-    hasLog && !isOn(split, "all")
-      ? await client.log(logName).schedules({ timeoutMs, signal })
-      : await allSchedules(session);
+  const all = coversAllLogs(split, context.env)
+    ? await allSchedules(session)
+    : await client.log(logName).schedules({ timeoutMs, signal });
   const some = all.slice(0, limit);
   const schedules =
     some.length > listedValues.countMax
@@ -189,9 +189,9 @@ async function list(
 /** Leaves out the logs that the token may not read, and those that are deleted meanwhile. */
 async function allSchedules({ client, timeoutMs, stopping: signal }: Session): Promise<Schedule[]> {
   const limits = { timeoutMs, signal };
-  const lists = await mapConcurrent(await client.logs(limits), async ({ name }) => {
+  const lists = await mapConcurrent(await client.logs(limits), async (log) => {
     try {
-      return await client.log(name).schedules(limits);
+      return await client.log(openingName(log)).schedules(limits);
     } catch (error) {
       if (hasCode(error, "unknown-log") || hasCode(error, "permission-denied")) return [];
       throw error;

@@ -63,7 +63,7 @@ test("the leader's address is added if another member has its name", async () =>
 test("the list of cursors shows deleted records only if there are any", async () => {
   const cursor = { log: "a", name: "c", offset: 10, lag: 30, holder: null, movedAt: "then" };
   const words = async (listed: object): Promise<string> => {
-    const { printed } = await runWith({ cursors: async () => [listed] }, ["cursors"]);
+    const { printed } = await runWith({ cursors: async () => [listed] }, ["cursors", "--log", "a"]);
     return printed.replace(/ +/g, " ");
   };
   expect(await words(cursor)).toBe("NAME OFFSET LAG HOLDER MOVED\nc 10 30 - then\n");

@@ -58,8 +58,9 @@ test("--json prints the newest records as consume does", async () => {
 });
 
 test.each([
-  ["keys", /keys-not-kept.*logs set NAME --keys/],
+  ["keys --log default", /keys-not-kept.*logs set NAME --keys/],
   ["keys --log none", /unknown-log/],
+  ["keys --after a", /--log/],
   ["keys --limit 0", /--limit/],
 ])("%s fails, and says why", async (line, complaint) => {
   const { code, complaints, printed } = await run(line);
