@@ -76,7 +76,8 @@ export function queueDifference(
   if (old !== undefined && old.provisional !== true) return differenceOf(old, settings);
   const hasRecords = log !== undefined && log.endOffset > log.startOffset;
   const danger =
-    'A new queue runs all old records as jobs. Choose from: "latest" or from: "earliest".';
+    'A new queue runs all old records as jobs. Choose from: "latest" or from: "earliest". ' +
+    "To rename a queue, see docs/guide/production.md#rename-a-queue.";
   return differenceOf(old, wanted, hasRecords && from === undefined ? danger : undefined);
 }
 
