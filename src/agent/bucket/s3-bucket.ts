@@ -137,6 +137,9 @@ export class S3Bucket implements Bucket {
   readonly #client: S3Client;
   /** False once the store has deleted single objects after it has rejected DeleteObjects. */
   #hasBatchDelete = true;
+  #hasVersionIds = false;
+  /** Undefined until the store has deleted something. Once true, it stays, as the versions do. */
+  #hasDeleteMarkers: boolean | undefined;
 
   constructor(parts: S3BucketParts) {
     this.address = parts.address.text;
@@ -144,6 +147,11 @@ export class S3Bucket implements Bucket {
     this.#source = parts.source;
     this.#lane = parts.lane;
     this.#client = new S3Client(configOf(parts));
+  }
+
+  /** A version id alone doesn't prove that deleted objects stay, so a deletion has the last word. */
+  get keepsVersions(): boolean {
+    return this.#hasDeleteMarkers ?? this.#hasVersionIds;
   }
 
   async put(key: string, buffers: readonly Buffer[], signal: AbortSignal): Promise<void> {
@@ -154,8 +162,9 @@ export class S3Bucket implements Bucket {
         ContentMD5: await md5Of(buffers, this.#lane, abortSignal),
         Body: streamOf(buffers, this.#lane),
       });
-      const { ETag } = await this.#client.send(command, { abortSignal });
+      const { ETag, VersionId = "null" } = await this.#client.send(command, { abortSignal });
       if (ETag === undefined) throw unexpectedResponse("doesn't confirm the upload");
+      this.#hasVersionIds ||= VersionId !== "null";
     });
   }
 
@@ -251,6 +260,7 @@ export class S3Bucket implements Bucket {
     const { Deleted = [], Errors = [] } = await this.#client.send(command, { abortSignal });
     if (Deleted.length + Errors.length === 0)
       throw unexpectedResponse("doesn't confirm the deletion");
+    for (const { DeleteMarker = false } of Deleted) this.#hasDeleteMarkers ||= DeleteMarker;
     const failed = Errors.find(({ Code }) => Code !== "NoSuchKey");
     if (failed === undefined) return;
     const missing = Errors.filter(({ Code }) => Code === "NoSuchKey");
@@ -266,7 +276,9 @@ export class S3Bucket implements Bucket {
     const failed = new Map<string, BucketError>();
     const remove = async (key: string): Promise<void> => {
       try {
-        await this.#client.send(new DeleteObjectCommand(this.#object(key)), { abortSignal });
+        const command = new DeleteObjectCommand(this.#object(key));
+        const { DeleteMarker = false } = await this.#client.send(command, { abortSignal });
+        this.#hasDeleteMarkers ||= DeleteMarker;
       } catch (thrown) {
         const error = bucketErrorOf(thrown);
         if (error.fault === "not-found") return;

@@ -248,6 +248,8 @@ export type CursorRequest = {
        * it, and the move is refused.
        */
       readonly from?: number | undefined;
+      /** Set if the consumer has ignored the tombstones of erasures in this range of offsets. */
+      readonly skippedErasures?: Readonly<Record<"from" | "to", number>> | undefined;
     }
   | {
       /** Claims the cursor, or renews the claim with this epoch. */

@@ -113,6 +113,12 @@ const put = jsonRoute({
       epoch: epochSchema,
       reset: { type: "boolean" },
       filter: filterSchema,
+      skippedErasures: {
+        type: "object",
+        required: ["from", "to"],
+        properties: { from: integer, to: { ...integer, description: "After the last offset" } },
+        description: "The consumer has ignored the tombstones of erasures in this range",
+      },
     },
   },
   responses: cursorAnswer,

@@ -84,6 +84,10 @@ export class BucketClient {
     return this.#parts.bucket.address;
   }
 
+  get keepsVersions(): boolean {
+    return this.#parts.bucket.keepsVersions === true;
+  }
+
   get failure(): BucketFacts["failure"] {
     const failures = [...this.#failures.values()];
     const { fault, message = "" } = failures.at(-1) ?? {};

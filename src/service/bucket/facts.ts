@@ -61,6 +61,8 @@ export interface BucketFacts {
   readonly isCopying: boolean;
   /** True if some records are only in a bucket. */
   readonly hasEvicted?: boolean;
+  /** True if the store keeps the versions of deleted objects. */
+  readonly keepsVersions?: boolean;
   /** Only on a leader. */
   readonly checks?: CheckFacts | undefined;
 }

@@ -244,6 +244,9 @@ export class NodeBucket {
     throw new ProglogError("unavailable", "The leader can't use the cluster's bucket.");
   };
 
+  /** True if the store has shown this node that it keeps the versions of deleted objects. */
+  readonly keepsVersions = (): boolean => this.#client?.keepsVersions === true;
+
   facts(): BucketFacts {
     const { logs } = this.#opened;
     const { bucket } = this.#opened.state;
@@ -263,6 +266,7 @@ export class NodeBucket {
       pendingBytes: work && bytesIn(pendingSegments(logs)),
       missingCount: checks?.lost.length ?? 0,
       checks,
+      keepsVersions: this.keepsVersions(),
       hasEvicted: bucket.state !== undefined && logs.all().some(hasEvicted),
       isCopying: sources !== undefined && this.#client !== undefined,
     };

@@ -30,6 +30,7 @@ import { isDamage } from "../../storage/damage.ts";
 import { keepsKeys } from "../keys/guard.ts";
 import type { PassParts } from "./compaction-pass.ts";
 import { collidingKeysIn, isEventBefore, jobNameAt, sharedWith } from "./erased-events.ts";
+import { unfinishedMax } from "./erasure-quota.ts";
 import { hasKeyAt, KeyOffsets } from "./key-offsets.ts";
 import { LogScheduler } from "./log-scheduler.ts";
 import { SettingsChanged } from "./rewriter.ts";
@@ -42,13 +43,17 @@ export interface EraserParts extends Omit<PassParts, "memoryBytes"> {
   readonly task: Task;
 }
 
-/** The limits of one pass. */
-const erasuresMax = 10_000;
-const keysBytesMax = 4 * 1024 * 1024;
+/** The limits of one pass, which can serve all that an erasure by prefix has started. */
+const erasuresMax = unfinishedMax;
+const keysBytes = { min: 4 * 1024 * 1024, each: 512 };
+/** An entry advances at most this many erasures, so that it's quick to apply. */
+const changedMax = 2000;
 /** Each pass holds its keys in memory. */
 const passesMax = 16;
 /** The batching delay grows with each pending erasure, because more are then likely to follow. */
 const gatherMs = { each: 5000, most: 60_000 };
+/** With this many erasures, a pass is worth its cost. */
+const gatheredMax = 10_000;
 /** A check reads all erasures of its log. To batch new ones, it's delayed by 1 ms per this many. */
 const erasuresPerMs = 100;
 /** Erasures aren't delayed for batching until recent passes have rewritten this many bytes. */
@@ -84,6 +89,8 @@ export class Eraser {
   readonly #recent = new Map<number, { readonly bytes: number; readonly endMs: number }>();
   /** For each pair of event log and job log, the offset of the last erasure that `#catchUp` did. */
   readonly #caughtUp = new Map<string, number>();
+  /** For each log, the number of calls that are still appending tombstones to it. */
+  readonly #holds = new Map<number, number>();
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
@@ -102,6 +109,16 @@ export class Eraser {
     else this.#recent.delete(log);
   }
 
+  /** Delays a log's next pass until the result is called, but for a minute at most. */
+  hold(log: number): () => void {
+    this.#holds.set(log, (this.#holds.get(log) ?? 0) + 1);
+    return () => {
+      const count = (this.#holds.get(log) ?? 0) - 1;
+      if (count > 0) this.#holds.set(log, count);
+      else if (this.#holds.delete(log)) this.logChanged(log);
+    };
+  }
+
   /** Why the last pass over a log has failed, if it has. */
   errorOf(log: number): string | undefined {
     return this.#scheduler.errorOf(log);
@@ -109,7 +126,7 @@ export class Eraser {
 
   /** True while a log's next pass waits for more erasures. */
   isGathering(log: number): boolean {
-    const startMs = this.#startOf(this.#pendingIn(log));
+    const startMs = this.#holds.has(log) ? Infinity : this.#startOf(this.#pendingIn(log));
     return startMs < Infinity && startMs > this.#parts.deadlines.nowMs();
   }
 
@@ -159,8 +176,9 @@ export class Eraser {
     const { replica, deadlines } = this.#parts;
     const [first] = rows;
     if (first === undefined) return Infinity;
+    if (this.#holds.has(first.log)) return deadlines.believed(first.atMs) + gatherMs.most;
     const freeBytes = Math.max(gatherBytesMin, replica.logs.bytesOf(first.log) / 2);
-    if (this.#bytesBefore(first) < freeBytes || rows.length === erasuresMax) return 0;
+    if (this.#bytesBefore(first) < freeBytes || rows.length >= gatheredMax) return 0;
     return deadlines.believed(first.atMs) + Math.min(gatherMs.most, gatherMs.each * rows.length);
   }
 
@@ -173,7 +191,7 @@ export class Eraser {
   }
 
   async #removeRecords(pass: Pass, rows: readonly ErasureRow[]): Promise<void> {
-    const { replica, rewriter, deadlines, logger } = this.#parts;
+    const { replica, deadlines, logger } = this.#parts;
     const { log } = pass;
     const { appliedIndex } = replica;
     let offsets = rows.map(({ offset }) => offset);
@@ -195,8 +213,13 @@ export class Eraser {
       .segments.filter(({ generation = 0 }) => generation > appliedIndex);
     const bytes = written.reduce((sum, segment) => sum + segment.bytes, before);
     this.#recent.set(log, { bytes, endMs: deadlines.nowMs() });
-    await rewriter.change({ type: "removed", log, offsets });
+    await this.#advance("removed", log, offsets);
     logger.info({ log: replica.state.logTable.nameOf(log), count: offsets.length }, "keys-erased");
+  }
+
+  async #advance(type: "removed" | "purged", log: number, all: readonly number[]): Promise<void> {
+    for (let from = 0; from < all.length; from += changedMax)
+      await this.#parts.rewriter.change({ type, log, offsets: all.slice(from, from + changedMax) });
   }
 
   #choiceFor(
@@ -267,7 +290,8 @@ export class Eraser {
   async #readTombstones(pass: Pass, offsets: readonly number[]): Promise<Wanted> {
     const { logs, appliedIndex, budget } = this.#parts.replica;
     const [{ log }, count] = [pass, offsets.length];
-    const limits = { bytesMax: keysBytesMax, count, keyBytes: count * 0x10001 };
+    const bytesMax = Math.max(keysBytes.min, count * keysBytes.each);
+    const limits = { bytesMax, count, keyBytes: count * 0x10001 };
     const keys = new KeyOffsets(limits, appliedIndex);
     const wanted: Wanted = {
       offsets: [],
@@ -333,7 +357,7 @@ export class Eraser {
 
   /** Removes the expired tombstones of these erasures. @returns The offsets that it tried. */
   async #removeTombstones(pass: Pass, open: readonly ErasureRow[]): Promise<Set<number>> {
-    const { replica, rewriter, deadlines } = this.#parts;
+    const { replica, deadlines } = this.#parts;
     const { log } = pass;
     const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
     const expired = open.filter((row) => this.expiryOf(row) <= deadlines.nowMs());
@@ -351,7 +375,7 @@ export class Eraser {
       from = failed.endOffset;
       offsets = await this.#removableDespite(pass, offsets, { from: failed.baseOffset, to: from });
     }
-    if (offsets.length > 0) await rewriter.change({ type: "purged", log, offsets });
+    await this.#advance("purged", log, offsets);
     return tried;
   }
 

@@ -9,6 +9,7 @@ import type { Replica } from "../../replica/replica.ts";
 import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
 import { lostButInBackup } from "../bucket/last-copies.ts";
 import type { Deadlines } from "./deadlines.ts";
+import { ResultLog, resultLogsOf, resultsLeftIn } from "./erased-results.ts";
 import type { Eraser } from "./eraser.ts";
 import type { WipeCoordinator } from "./wipe-coordinator.ts";
 
@@ -20,6 +21,7 @@ export interface LeaderView {
   readonly eraser: Eraser;
   readonly wipes: WipeCoordinator;
   readonly deadlines: Deadlines;
+  readonly keepsVersions: () => boolean;
 }
 
 /** The erasures of a log that aren't done. */
@@ -86,24 +88,44 @@ function nextStep(
 }
 
 /** The other logs in which an erasure of this log's key begins too. */
-function erasedWith(logTable: Replica["state"]["logTable"], log: number): number[] {
-  const partitions = logTable.partitionsOf(log).slice(1);
-  return [...partitions, ...[log, ...partitions].flatMap((one) => logTable.eventLogsOf(one))];
+function erasedWith(state: Replica["state"], log: number): number[] {
+  const { logTable } = state;
+  const logs = new Set([log, ...logTable.partitionsOf(log)]);
+  // This loop also visits the logs that it adds, because results can be jobs.
+  for (const one of logs) for (const results of resultLogsOf(state, one)) logs.add(results);
+  const all = [...logs].flatMap((one) => [one, ...logTable.eventLogsOf(one)]);
+  return all.filter((one) => one !== log);
+}
+
+/** The copies that none of a log's erasures is sure to reach. */
+function remainsOf({ state }: Replica, view: LeaderView, jobs: number): string[] {
+  const logs = new Set([jobs, ...state.logTable.partitionsOf(jobs)]);
+  const shared = [...logs]
+    .flatMap((log) => resultLogsOf(state, log))
+    .filter((results) => new ResultLog(state, { jobs, results }).isShared);
+  const versions = "old versions of the bucket's objects, until the store deletes them";
+  return [
+    ...shared.map((results) => resultsLeftIn(state, results)),
+    ...(view.keepsVersions() ? [versions] : []),
+  ];
 }
 
 /**
  * Returns a function that describes the erasures of a log. An erasure in a topic's first partition
  * is never reported as further along than the earlier erasures in the other partitions, or in the
- * logs of job events.
+ * logs of job events and results.
+ *
+ * @param left What the call that has just started the erasure has left alone.
  */
 export function describeErasures(
   replica: Replica,
   view: LeaderView,
   log: number,
+  left: readonly string[] = [],
 ): (row: ErasureRow) => Erasure {
   const { cleaning, logTable } = replica.state;
   const firsts = new Map<Erasure["state"], ErasureRow>();
-  for (const other of erasedWith(logTable, log)) {
+  for (const other of erasedWith(replica.state, log)) {
     for (const [state, row] of cleaning.firstsOf(other)) {
       if (row.index < (firsts.get(state)?.index ?? Infinity)) firsts.set(state, row);
     }
@@ -111,34 +133,41 @@ export function describeErasures(
   const oldest = erasureStates.flatMap((state) => firsts.get(state) ?? []);
   const rankOf = (row: ErasureRow): number => erasureStates.indexOf(cleaning.stateOf(row));
   const obstacles = obstaclesIn(replica);
+  const remains = [...new Set([...left, ...remainsOf(replica, view, log)])];
   return (row) => {
     const slowest =
       oldest.find((other) => other.index <= row.index && rankOf(other) < rankOf(row)) ?? row;
     const { waitsFor: steps } = nextStep(replica, view, slowest, obstacles);
-    const isInEvents = slowest !== row && logTable.sourceOf(slowest.log) !== undefined;
-    const place = isInEvents ? ` (in the log ${logTable.nameOf(slowest.log) ?? ""})` : "";
+    const isElsewhere = logTable.firstPartitionOf(slowest.log) !== logTable.firstPartitionOf(log);
+    const place = isElsewhere ? ` (in the log ${logTable.nameOf(slowest.log) ?? ""})` : "";
     const waitsFor = steps.map((step) => step + place);
     return {
       offset: row.offset,
       state: cleaning.stateOf(slowest),
       startedAt: timeText(row.atMs),
       waitsFor,
+      ...(remains.length > 0 && { remains }),
     };
   };
 }
 
 /**
  * Returns a function that names the cursors that haven't passed an erasure's tombstone, the slowest
- * first. As with its state, the earlier erasures in a topic's other partitions count too.
+ * first, and then those that have skipped it. As with its state, the earlier erasures in a topic's
+ * other partitions count too.
  */
 export function cursorsBefore(
-  { state: { cleaning, cursors, logTable } }: Replica,
+  { state }: Replica,
   log: number,
 ): (row: ErasureRow) => Pick<Erasure, "unseenBy"> {
-  const logs = [log, ...erasedWith(logTable, log)];
+  const { cleaning, cursors } = state;
+  const logs = [log, ...erasedWith(state, log)];
   const rows = logs.flatMap((one) => cursors.rows({ log: one }));
   const behind = rows.flatMap((cursor) => {
-    const [unseen] = cleaning.erasuresFrom(cursor.log, cursor.offset, 1);
+    const skipped = cursor.log === log ? undefined : cursor.skippedErasures;
+    const [first] = skipped ? cleaning.erasuresFrom(cursor.log, skipped.from, 1) : [];
+    const isSkipped = first !== undefined && first.offset < (skipped?.to ?? 0);
+    const [unseen] = isSkipped ? [first] : cleaning.erasuresFrom(cursor.log, cursor.offset, 1);
     if (unseen === undefined) return [];
     return {
       name: cursor.name,
@@ -154,10 +183,18 @@ export function cursorsBefore(
     if (slowest.size < cursorNamesMax && !slowest.has(cursor.name))
       slowest.set(cursor.name, cursor);
   }
+  const skipping = rows.flatMap(({ log: own, name, skippedErasures: range }) =>
+    own === log && range !== undefined ? { name, ...range } : [],
+  );
   return (row) => {
-    const unseenBy = [...slowest].flatMap(([name, place]) =>
-      compare(place, row) <= 0 ? name : [],
+    const names = new Set(
+      [...slowest].flatMap(([name, place]) => (compare(place, row) <= 0 ? name : [])),
     );
+    for (const { name, from, to } of skipping) {
+      if (names.size === cursorNamesMax) break;
+      if (from <= row.offset && row.offset < to) names.add(name);
+    }
+    const unseenBy = [...names];
     return unseenBy.length === 0 ? {} : { unseenBy };
   };
 }

@@ -16,7 +16,7 @@ import {
   scheduleBytesMax,
   scheduleCountMax,
 } from "../../state-machine/queues/schedule-table.ts";
-import { unfinishedMax } from "../cleaning/cleaning.ts";
+import { unfinishedMax } from "../cleaning/erasure-quota.ts";
 import { cursorCountMax } from "../cursors/cursors.ts";
 import type { GroupUsage } from "../kafka/group-members.ts";
 import { blockedMaxOf, defaultPagesMax } from "../queues/parking.ts";

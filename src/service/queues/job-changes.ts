@@ -46,18 +46,19 @@ export async function changeJobs(
 }
 
 /**
- * Ends the jobs of a key that is being erased, without waiting until their records are removed.
+ * Ends the jobs of keys that are being erased, without waiting until their records are removed.
  *
- * @returns True if one of them has added a record with the key after the tombstone.
+ * @param keys The bytes of one key, or a prefix.
+ * @returns True if one of them has added a record with such a key after the tombstone.
  */
 export async function endErasedJobs(
   dispatcher: Dispatcher,
-  key: Buffer,
+  keys: Buffer | { readonly keyPrefix: string },
   tombstone: number,
 ): Promise<boolean> {
   const change: Change = { dispatcher, action: "erase", count: 0 };
-  const named = isUtf8(key) ? { key: key.toString() } : { keyBytes: key };
-  const selection = { state: "any", ...named } as const;
+  const nameOf = (key: Buffer) => (isUtf8(key) ? { key: key.toString() } : { keyBytes: key });
+  const selection = { state: "any", ...("keyPrefix" in keys ? keys : nameOf(keys)) } as const;
   await changeBelow(change, selection, tombstone);
   const successors = await followSuccessors(change, selection, tombstone);
   return (await withoutOtherKeys(dispatcher, selection, successors)).size > 0;

@@ -92,6 +92,8 @@ export const removeCountMax = 1000;
 export interface Bucket {
   /** `s3://name/prefix`, without a slash at the end. */
   readonly address: string;
+  /** True once the store's answers have shown that it keeps the versions of deleted objects. */
+  readonly keepsVersions?: boolean;
   /** Stores the buffers as one object, whole or not at all. They must not change afterwards. */
   put(key: string, buffers: readonly Buffer[], signal: AbortSignal): Promise<void>;
   /** Reads an object, or a range of it. The result is shorter only at the object's end. */

@@ -34,6 +34,8 @@ export interface CursorRow {
   readonly shardOffsets?: readonly number[] | undefined;
   /** Identifies the key filter of the cursor's consumers; missing if it's unknown (format 13). */
   readonly filter?: string | undefined;
+  /** The range from the first to the last tombstone that a consumer has ignored (format 13). */
+  readonly skippedErasures?: Readonly<Record<"from" | "to", number>> | undefined;
 }
 
 /** The part of a shared cursor that one consumer holds (state-machine/cursors/shares.ts). */

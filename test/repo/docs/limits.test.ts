@@ -70,7 +70,7 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   workers: of(queueTable, "workerCountMax"),
   schedules: of("state-machine/queues/schedule-table", "scheduleCountMax"),
   "the records of all schedules": of("state-machine/queues/schedule-table", "scheduleBytesMax"),
-  "erasures that aren't": of("service/cleaning/cleaning", "unfinishedMax"),
+  "erasures that aren't": of("service/cleaning/erasure-quota", "unfinishedMax"),
   "erasures that are done": of("state-machine/cleaning/table", "doneCountMax"),
 
   "a batch": [appendBytesMax(options)],

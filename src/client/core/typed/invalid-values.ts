@@ -6,6 +6,7 @@
  * `onErased` has ended without an error.
  */
 import type { ProglogError } from "../../../common/errors.ts";
+import type { CursorLoop } from "../cursors/cursor-loop.ts";
 import { messageIn } from "../error-context.ts";
 import { hasCode, invalid } from "../errors.ts";
 import { isErasureMarker } from "../keys/markers.ts";
@@ -41,15 +42,18 @@ export interface TypedConsumeOptions<Item> extends InvalidOptions<Item> {
   /**
    * Only in a typed log: called with the tombstone of each erasure, so that you can delete your
    * copies of its `key`. The consumer awaits the function, and continues unless it throws. Default:
-   * the consumer skips the tombstone, and warns once.
+   * the consumer skips the tombstone and warns once, and the erasure's `unseenBy` names its cursor.
    */
   readonly onErased?: ((tombstone: Untyped<Item>) => unknown) | undefined;
 }
 
-export function warnOfErasure(log: LogLookup): void {
-  const what =
-    "A typed consumer has skipped an erasure, so your copies of the key may remain, " +
-    "and the erasure's unseenBy won't list this cursor.";
+/** The cursor of a consumer, if it has one. */
+type SkippingCursor = Pick<CursorLoop, "skipErasure"> | undefined;
+
+/** Notes that a consumer without `onErased` passes the tombstone at an offset. */
+export function skipErasure(log: LogLookup, loop: SkippingCursor, offset: number): void {
+  loop?.skipErasure(offset);
+  const what = "A typed consumer has skipped an erasure, so your copies of the key may remain.";
   const remedy = "Pass an onErased callback that deletes those copies.";
   log.warn(messageIn(`${what} ${remedy}`, log.context));
 }
@@ -84,6 +88,12 @@ type FilterValid = <Item extends Markable & { readonly offset: number }>(
   items: Iterable<Item>,
 ) => AsyncGenerator<Item, void>;
 
+interface SiftParts {
+  readonly log: LogLookup;
+  readonly loop?: SkippingCursor;
+  readonly pass: (offset: number) => void;
+}
+
 /**
  * Says where a consumer gets its records. With `sift`, they have no `data` until they have passed
  * it.
@@ -95,7 +105,7 @@ type FilterValid = <Item extends Markable & { readonly offset: number }>(
 export function validatedSourceOf<Source extends JobRecords & { readonly untyped?: object }>(
   transport: Source,
   options: object,
-  { log, pass }: { readonly log: LogLookup; readonly pass: (offset: number) => void },
+  { log, loop, pass }: SiftParts,
 ): { readonly source: Source; readonly sift?: FilterValid } {
   const { addData, untyped } = transport;
   const validate = validatorOf(transport, options);
@@ -106,7 +116,7 @@ export function validatedSourceOf<Source extends JobRecords & { readonly untyped
   const sift: FilterValid = async function* (items) {
     for (const item of items) {
       if (isErasureMarker(item)) {
-        if (onErased === undefined) warnOfErasure(log);
+        if (onErased === undefined) skipErasure(log, loop, item.offset);
         else await onErased(item);
         pass(item.offset + 1);
       } else if (validate === undefined) yield addData(item as never) as typeof item;

@@ -21,7 +21,7 @@ import type { LogLookup } from "../log-lookup.ts";
 import { arrayOf } from "../options/iterables.ts";
 import { refuseUnknownOptions } from "../options/known-options.ts";
 import type { JsonValue, RecordInput } from "../options/record-input.ts";
-import { warnOfErasure } from "./invalid-values.ts";
+import { skipErasure } from "./invalid-values.ts";
 import type { WithData } from "./invalid-values.ts";
 import type { Values } from "./values.ts";
 
@@ -154,7 +154,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
     async *records(...asked) {
       for await (const items of plain.records(...asked)) {
         if (typeof items === "number") yield items;
-        else yield* typedGroups(items, withData, log);
+        else yield* typedGroups(items, withData, (offset) => skipErasure(log, asked[1], offset));
       }
     },
     rowOf: (record) => {
@@ -169,7 +169,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
 function* typedGroups<Item extends Kinds["item"], Typed>(
   items: Iterator<Item, void>,
   withData: (record: Item) => Typed,
-  log: LogLookup,
+  onSkipped: (offset: number) => void,
 ): Generator<Generator<Typed, void> | number, void> {
   const stops: ({ readonly next: number } | { readonly error: unknown })[] = [];
   // A group must never throw, so it ends early, and the consumer throws.
@@ -188,7 +188,7 @@ function* typedGroups<Item extends Kinds["item"], Typed>(
     const stop = stops.pop();
     if (stop === undefined) return;
     if ("error" in stop) throw stop.error;
-    warnOfErasure(log);
+    onSkipped(stop.next - 1);
     yield stop.next;
   }
 }

@@ -80,6 +80,15 @@ export interface EraseRequest extends InLog {
   readonly key: string | Uint8Array;
 }
 
+/** Erases every key that starts with `keyPrefix`. */
+export interface ErasePrefixRequest extends InLog {
+  readonly keyPrefix: string;
+}
+
+/** Why an empty prefix is refused. */
+export const emptyPrefixText =
+  "keyPrefix can't be empty, because that would erase every key. To empty the log, use trim.";
+
 /**
  * - `pending`: the key's records can still be read, or some member still has a copy.
  * - `values-removed`: no member has the records any more. The tombstone still has the key.
@@ -97,10 +106,28 @@ export interface Erasure {
   /** What must happen before it reaches its next state, in readable form. Empty once it is done. */
   readonly waitsFor: readonly string[];
   /**
-   * Up to 10 cursors that haven't passed its tombstone, if there are any. Only `erasures()` reports
-   * this.
+   * Up to 10 cursors that haven't reached its tombstone, or whose consumers have skipped it. Only
+   * `erasures()` reports this.
    */
   readonly unseenBy?: readonly string[];
+  /** Copies that may remain even when it's done, in readable form. Missing if none are known. */
+  readonly remains?: readonly string[];
+}
+
+/** The answer to the erasure of a key. */
+export interface StartedErasure extends Erasure {
+  /** 1 if the key had records, and 0 if not. Missing if the leader couldn't tell at once. */
+  readonly keys?: number;
+}
+
+/** The answer to the erasure of a prefix. */
+export interface PrefixErasure {
+  /** How many keys with the prefix are being erased, including those of an earlier call. */
+  readonly keys: number;
+  /** Each key has its own erasure, and this is the last one. Missing if there are no keys. */
+  readonly erasure?: Erasure;
+  /** As in `Erasure`. */
+  readonly remains?: readonly string[];
 }
 
 export interface ErasuresRequest extends InLog {

@@ -1,0 +1,102 @@
+/**
+ * The steps that the erasure of a key (key-erasure.ts) and that of a prefix (prefix-erasure.ts)
+ * share. Both only append tombstones and end jobs. The eraser does the rest.
+ */
+import type { KeyMatch } from "../../common/api/keys/keys.ts";
+import { ProglogError } from "../../common/errors.ts";
+import { erasureTombstone } from "../../common/holes.ts";
+import type { Replica } from "../../replica/replica.ts";
+import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import { keepsKeys } from "../keys/guard.ts";
+import { noLeaderError } from "../leader.ts";
+import type { ReplicatedLogs } from "../logs/replicated-logs.ts";
+import { ResultLog, resultLogsOf, resultsLeftIn } from "./erased-results.ts";
+import { KeyScan } from "./key-scan.ts";
+import type { KeyScanParts } from "./key-scan.ts";
+
+/** One key, as its bytes, or all keys with a prefix. */
+export type ErasedKeys = Buffer | { readonly keyPrefix: string };
+
+export interface ErasureCallParts {
+  readonly replica: Replica;
+  readonly logs: ReplicatedLogs;
+  /** As in `Queues`. */
+  readonly queues: {
+    endErasedJobs(log: number, keys: ErasedKeys, to: number): Promise<boolean>;
+  };
+  /** Aborts when the term ends. */
+  readonly signal: AbortSignal;
+}
+
+export class ErasureCall {
+  readonly parts: ErasureCallParts;
+  /** The copies that the call has left alone, in words. */
+  readonly remains = new Set<string>();
+  /** True once a tombstone is in a log. */
+  #hasStarted = false;
+  #appendingCount = 0;
+
+  constructor(parts: ErasureCallParts) {
+    this.parts = parts;
+  }
+
+  /** Runs the call's steps. @throws ProglogError, whose outcome says if some have taken effect. */
+  async run<T>(steps: () => Promise<T>): Promise<T> {
+    const { replica, signal } = this.parts;
+    try {
+      return await steps();
+    } catch (thrown) {
+      const cause = thrown === signal.reason ? noLeaderError(replica) : ProglogError.from(thrown);
+      const { code, message, retryable } = cause;
+      if (!this.#hasStarted && this.#appendingCount === 0) {
+        if (cause.outcome === "unknown" || cause.outcome === "not_applied") throw cause;
+        throw new ProglogError(code, message, { outcome: "not_applied", retryable, cause });
+      }
+      if (code === "overloaded" && !retryable) throw cause;
+      const detail =
+        "The erasure may have started, but has missed keys, partitions or jobs. Repeat the call.";
+      throw new ProglogError("outcome-unknown", `${message} ${detail}`, { cause });
+    }
+  }
+
+  /** Appends a key's tombstone, which starts an erasure. */
+  async start(log: number, key: Buffer): Promise<ErasureRow> {
+    const { replica, logs, signal } = this.parts;
+    // A later term must not continue the call, because its ticket has lapsed (tickets.ts).
+    signal.throwIfAborted();
+    const records = erasureTombstone(key);
+    this.#appendingCount += 1;
+    const { offset, timestampMs: atMs } = await logs
+      .records(log)
+      .produce({ records, hasDetails: true, erases: true, forwarded: true })
+      .finally(() => (this.#appendingCount -= 1));
+    this.#hasStarted = true;
+    return replica.state.cleaning.erasuresOf(log).get(offset) ?? { log, offset, index: 0, atMs };
+  }
+
+  scan(log: number, match: KeyMatch, more: Pick<KeyScanParts, "isOwn"> = {}): KeyScan {
+    const { replica, signal } = this.parts;
+    return new KeyScan({ replica, signal, log, match, ...more });
+  }
+
+  /**
+   * The logs of results in which an erasure in this log continues.
+   *
+   * @param path The logs that the erasure has come through, because queues can form a circle.
+   */
+  resultLogsOf(jobs: number, path: readonly number[]): ResultLog[] {
+    const { replica } = this.parts;
+    const { state } = replica;
+    return resultLogsOf(state, jobs).flatMap((results) => {
+      if (path.includes(results)) return [];
+      if (keepsKeys(replica, results)) return new ResultLog(state, { jobs, results });
+      const name = state.logTable.nameOf(results) ?? "";
+      this.remains.add(`any results in the log ${name}, which lacks the setting keys`);
+      return [];
+    });
+  }
+
+  leaveResultsIn({ log }: ResultLog): void {
+    this.remains.add(resultsLeftIn(this.parts.replica.state, log));
+  }
+}

@@ -1,0 +1,184 @@
+/**
+ * Starts an erasure for each key with a prefix: in each partition that has the key, and in the logs
+ * with the results of its jobs. The prefix itself is never stored, and neither is the progress. A
+ * repeat finds the tombstones, and so erases only what is left.
+ *
+ * Invariants: every record with the prefix from before the call, and whatever its jobs have added,
+ * is below a tombstone of its key. The last tombstone is in the first log, so that its erasure can
+ * stand for all of them (erasure-states.ts).
+ * Tested in `test/unit/service/cleaning/prefix-erasure.test.ts`.
+ */
+import { ProglogError } from "../../common/errors.ts";
+import { eventLogsIn } from "../../state-machine/queues/events.ts";
+import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import { jobNameAt } from "./erased-events.ts";
+import type { ResultLog } from "./erased-results.ts";
+import type { Eraser } from "./eraser.ts";
+import type { ErasureCall } from "./erasure-call.ts";
+import { allowedCount, unfinishedMax } from "./erasure-quota.ts";
+import { has } from "./key-scan.ts";
+import type { FoundKey, KeyScan } from "./key-scan.ts";
+
+/** This many tombstones share an entry, which every member applies in one turn. */
+const batch = { countMax: 500, bytesMax: 256 * 1024 };
+/** The cost of proposing a tombstone, and of checking a key, in the units of `WorkBudget`. */
+const work = { tombstone: 2, key: 1 / 16 };
+
+export class PrefixErasure {
+  readonly #call: ErasureCall;
+  readonly #eraser: Pick<Eraser, "hold">;
+  readonly #match: { readonly keyPrefix: string };
+  /** The raw keys that have a tombstone, even one from an earlier call. */
+  readonly #keys = new Set<string>();
+  /** The newest of their erasures in the first log, and in any log. */
+  #newestInFirst: ErasureRow | undefined;
+  #newest: { readonly row: ErasureRow; readonly rawKey: string } | undefined;
+  #first = 0;
+  #startedCount = 0;
+  readonly #releases: (() => void)[] = [];
+
+  constructor(call: ErasureCall, eraser: Pick<Eraser, "hold">, keyPrefix: string) {
+    this.#call = call;
+    this.#eraser = eraser;
+    this.#match = { keyPrefix };
+  }
+
+  /**
+   * @param logs The log that the caller has named, and then the other partitions of its topic.
+   * @returns The number of keys, and the last erasure if there are any.
+   */
+  async run([first, ...others]: readonly [number, ...number[]]): Promise<{
+    keys: number;
+    row: ErasureRow | undefined;
+  }> {
+    this.#first = first;
+    try {
+      for (const log of [...others, first]) await this.#eraseIn(log, []);
+      const newest = this.#newest;
+      if (newest !== undefined && newest.row.index > (this.#newestInFirst?.index ?? -1))
+        await this.#start(first, newest.rawKey);
+      return { keys: this.#keys.size, row: this.#newestInFirst };
+    } finally {
+      for (const release of this.#releases) release();
+    }
+  }
+
+  /** @param results Set if the erasure has come here through the logs of jobs in `path`. */
+  async #eraseIn(log: number, path: readonly number[], results?: ResultLog): Promise<void> {
+    const call = this.#call;
+    const { state } = call.parts.replica;
+    const isOwn = (...record: Parameters<ResultLog["jobOf"]>): boolean =>
+      results?.jobOf(...record) !== undefined;
+    const scan = call.scan(log, this.#match, results && { isOwn });
+    await scan.readOn();
+    await scan.readTrimmed();
+    const eventLogs = eventLogsIn(state, log);
+    for (const events of eventLogs) await this.#addEvents(scan, events, results);
+    for (const held of [log, ...eventLogs]) this.#releases.push(this.#eraser.hold(held));
+    await this.#eraseFound(log, scan, results);
+    if (state.queues.countOf(log) > 0) {
+      // The jobs have ended now, but may have added successors first.
+      await scan.readOn();
+      await this.#eraseFound(log, scan, results);
+    }
+    const next = [...path, log];
+    for (const further of call.resultLogsOf(log, next))
+      await this.#eraseIn(further.log, next, further);
+  }
+
+  /** Adds the keys of events that have outlived their jobs. A tombstone is copied to the events. */
+  async #addEvents(jobs: KeyScan, log: number, results: ResultLog | undefined): Promise<void> {
+    // Without its record, a job in a log of results could have come from anywhere.
+    if (results?.isShared === true) return;
+    // A job without a key lends its name to its events.
+    const isOwn = (rawKey: string, records: Buffer, position: number): boolean =>
+      jobNameAt(records, position) !== rawKey;
+    const events = this.#call.scan(log, this.#match, { isOwn });
+    await events.readOn();
+    await events.readTrimmed();
+    jobs.isCut ||= events.isCut;
+    for await (const some of this.#inTurns(events)) {
+      for (const [rawKey, key] of some) {
+        if (!has(key, "own") || (jobs.isCut && !jobs.found.has(rawKey))) continue;
+        const known = jobs.found.getOrInsert(rawKey, { own: -1, other: -1, tombstone: -1 });
+        known.own = Math.max(known.own, known.tombstone + 1);
+      }
+    }
+  }
+
+  /** Appends the tombstones that are missing, and ends the jobs below them. */
+  async #eraseFound(log: number, scan: KeyScan, results: ResultLog | undefined): Promise<void> {
+    const { replica, queues } = this.#call.parts;
+    const due: [string, FoundKey][] = [];
+    let hasOthers = false;
+    for await (const some of this.#inTurns(scan)) {
+      for (const [rawKey, key] of some) {
+        hasOthers ||= has(key, "other");
+        if (!has(key, "own"))
+          this.#note(replica.state.cleaning.erasuresOf(log).get(key.tombstone), rawKey);
+        else if (!has(key, "other")) due.push([rawKey, key]);
+        else if (results !== undefined) this.#call.leaveResultsIn(results);
+      }
+    }
+    await this.#startAll(log, due);
+    if (scan.isCut) throw this.#tooMany();
+    if (!hasOthers) await queues.endErasedJobs(log, this.#match, scan.to);
+    else if (replica.state.queues.countOf(log) > 0) {
+      for (const [rawKey, { tombstone }] of due)
+        await queues.endErasedJobs(log, Buffer.from(rawKey, "latin1"), tombstone);
+    }
+  }
+
+  async *#inTurns({ found }: KeyScan): AsyncGenerator<[string, FoundKey][], void> {
+    const lane = this.#call.parts.replica.budget.lane("searches");
+    const entries = found.entries();
+    for (let left = found.size; left > 0; left -= batch.countMax) {
+      await lane.take(batch.countMax * work.key);
+      yield entries.take(batch.countMax).toArray();
+    }
+  }
+
+  async #startAll(log: number, due: readonly [string, FoundKey][]): Promise<void> {
+    const { state, budget } = this.#call.parts.replica;
+    for (let from = 0; from < due.length;) {
+      let bytes = 0;
+      const wanted = due
+        .slice(from, from + batch.countMax)
+        .filter(([rawKey]) => (bytes += rawKey.length) <= batch.bytesMax);
+      await budget.lane("searches").take(wanted.length * work.tombstone);
+      const some = wanted.slice(0, allowedCount(state, log, wanted.length));
+      if (some.length === 0) throw this.#tooMany();
+      const start = async ([rawKey, key]: [string, FoundKey]): Promise<void> => {
+        key.tombstone = (await this.#start(log, rawKey)).offset;
+      };
+      await Promise.all(some.map(start));
+      from += some.length;
+    }
+  }
+
+  async #start(log: number, rawKey: string): Promise<ErasureRow> {
+    const row = await this.#call.start(log, Buffer.from(rawKey, "latin1"));
+    this.#startedCount += 1;
+    this.#note(row, rawKey);
+    return row;
+  }
+
+  #note(row: ErasureRow | undefined, rawKey: string): void {
+    if (row === undefined) return;
+    this.#keys.add(rawKey);
+    if (row.index > (this.#newest?.row.index ?? -1)) this.#newest = { row, rawKey };
+    if (row.log === this.#first && row.offset > (this.#newestInFirst?.offset ?? -1))
+      this.#newestInFirst = row;
+  }
+
+  /** The erasures take a day by default, so a retry within the call would be in vain. */
+  #tooMany(): ProglogError {
+    const detail =
+      `${this.#keys.size} keys with this prefix are being erased, but more are left. A topic ` +
+      `can have at most ${unfinishedMax} unfinished erasures, and fewer if their keys are long ` +
+      "or other topics have many. Repeat the call when they are done. A lower tombstoneMs ends " +
+      "them sooner.";
+    const outcome = this.#startedCount === 0 ? "not_applied" : "unknown";
+    return new ProglogError("overloaded", detail, { outcome, retryable: false });
+  }
+}
