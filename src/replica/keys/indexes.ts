@@ -249,6 +249,7 @@ export class KeyIndexes {
     await this.later.clearUnless((log) => this.#opened.get(log)?.index.isStuck === true);
     const nowMs = this.#parts.clock.now();
     for (const opened of this.#opened.values()) {
+      if (opened.index.bytes > 0) await opened.index.removeTrimmed();
       if (nowMs - opened.usedMs < restMs) continue;
       opened.usedMs = nowMs;
       // A merge that has failed is tried again.

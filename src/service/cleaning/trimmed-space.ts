@@ -7,14 +7,14 @@
  * Retention's own trims don't start a check, because they soon delete the whole segment anyway.
  */
 import { formatVersionNext } from "../../common/formats.ts";
+import type { Replica } from "../../replica/replica.ts";
 import { LogScheduler } from "./log-scheduler.ts";
 import type { LogSchedulerParts } from "./log-scheduler.ts";
-import type { Replica } from "../../replica/replica.ts";
 import type { Choice, Rewriter } from "./rewriter.ts";
 
 export interface TrimmedSpaceParts extends Pick<LogSchedulerParts, "clock" | "signal" | "task"> {
   readonly replica: Replica;
-  readonly rewriter: Pick<Rewriter, "change" | "rewriteAt">;
+  readonly rewriter: Pick<Rewriter, "rewriteAt">;
 }
 
 /** Less than this share of a full segment isn't worth a rewrite and a checkpoint. */
@@ -48,12 +48,6 @@ export class TrimmedSpace {
     const [first] = segments;
     // An evicted segment takes no space on any node, and a rewrite would have to download it.
     if (first === undefined || first.baseOffset === startOffset || first.isEvicted) return;
-    if (first.endOffset === startOffset) {
-      // The default log keeps its active segment until it has another one.
-      await rewriter.change({ type: "seal", log });
-      await replica.trim([[log, startOffset]]);
-      if (!replica.logs.holds(first)) return;
-    }
     const worthBytes = Math.max(first.bytes / 2, worthShare * replica.state.segmentBytes);
     if (first.bytes < worthBytes) return;
     if ((await replica.logs.at(log).trimmedBytes()) < worthBytes) return;

@@ -22,7 +22,7 @@ export interface TrimAnswer extends Trim {
 }
 
 export interface TrimParts {
-  readonly logs: Pick<CommitLogs, "boundsOf" | "trim">;
+  readonly logs: Pick<CommitLogs, "boundsOf" | "seal" | "trim">;
   readonly queues: Pick<QueueTable, "all" | "firstKept" | "trimmed">;
   readonly cursors: Pick<CursorTable, "rows">;
 }
@@ -31,11 +31,13 @@ export interface TrimParts {
 export function applyTrim(parts: TrimParts, trim: LogTrim, terms?: TrimTerms): TrimAnswer {
   const { logs, queues } = parts;
   const [log, wanted, forcedOffset = wanted] = trim;
-  const { startOffset: before } = logs.boundsOf(log);
+  const { startOffset: before, endOffset } = logs.boundsOf(log);
   const holders = terms === "unless-needed" ? holdersOf(parts, log, wanted) : [];
   if (holders.length > 0) return { startOffset: before, trimmed: 0, skipped: 0, holders };
   const skippedCount = (): number => queues.all(log).reduce((sum, one) => sum + one.skipped, 0);
   const skippedBefore = skippedCount();
+  // The default log always keeps its active segment, so that must be an empty one.
+  if (terms !== undefined && log === 0 && wanted >= endOffset) logs.seal(log);
   // The offset may be outside the log, in which case `trim` clamps it. The result is the same on
   // every node, because the log's start and end depend only on earlier entries.
   logs.trim(log, Math.max(forcedOffset, Math.min(wanted, queues.firstKept(log))));

@@ -157,7 +157,7 @@ export class KeyIndex {
   /** Closes the files until they are needed, and deletes those of trimmed records. */
   async rest(): Promise<void> {
     this.#learnt.clear();
-    await this.#removeTrimmed();
+    await this.removeTrimmed();
     for (const run of this.#runs) await run.release();
   }
 
@@ -347,11 +347,12 @@ export class KeyIndex {
     }
     this.#runs = [...this.#runs, run];
     this.#leaving = undefined;
-    await this.#removeTrimmed();
+    await this.removeTrimmed();
     this.merge();
   }
 
-  async #removeTrimmed(): Promise<void> {
+  /** Deletes the files that have only trimmed records. @throws DiskError */
+  async removeTrimmed(): Promise<void> {
     const { startOffset } = this.#parts.log;
     const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
     if (trimmed.length === 0) return;
@@ -410,7 +411,7 @@ export class KeyIndex {
       (part.generation < generation && rewrittenSince(log, part).length > 0);
     while ([this.#leaving, this.#recent].some((keys) => keys && isStale(keys))) await this.write();
     await this.#merging;
-    await this.#removeTrimmed();
+    await this.removeTrimmed();
     this.#learnt.clear();
     for (let run = this.#runs.find(isStale); run !== undefined; run = this.#runs.find(isStale)) {
       const stale = run;
@@ -427,7 +428,7 @@ export class KeyIndex {
     });
     // The holes in what has been trimmed meanwhile are unknown, so all rows there must go.
     const from = Math.max(run.from, log.startOffset);
-    await this.#removeTrimmed();
+    await this.removeTrimmed();
     if (!this.#runs.includes(run)) return;
     const rows = this.#inTurns(liveRows(run.allBytes(readBytes), { from, bounds }, lane), 0);
     await this.#replace(

@@ -1,5 +1,5 @@
 /** Trims on request in a simulated cluster: their order, and the space that they free. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import type { TestNode } from "../../../../src/testing/index.ts";
 import { coreOf, diskOf, start } from "./world.ts";
@@ -96,6 +96,18 @@ test("the next leader frees the space if the first one crashes after the trim", 
   await world.cluster.settle();
   const next = world.cluster.leader();
   expect(next && (await bytesOn(world, next))).toBeLessThan(bytes / 10);
+});
+
+test("is refused until every member knows format 13, but Kafka's trim works", async () => {
+  const world = await start({});
+  await world.add("a", "b");
+  const { replica } = world.core();
+  const ensure = vi.spyOn(replica.formats, "ensure").mockRejectedValue(new Error("too old"));
+  const trim = vi.spyOn(replica, "trim");
+  vi.spyOn(replica.state, "format", "get").mockReturnValue(12);
+  await expect(world.call("trimLog", { log, before: 1, force: true })).rejects.toThrow("too old");
+  expect(await world.call("trimPartition", { logId: world.id, offset: 1 })).toBe(1);
+  expect([ensure.mock.calls, trim.mock.calls]).toEqual([[[13]], [[[[world.id, 1]], undefined]]]);
 });
 
 test("a small trim copies nothing", async () => {
