@@ -22,7 +22,7 @@ interface OpenTable {
 /** Each costs steps for each record. */
 const tablesMax = 2;
 /** The only reasons for which a table may stop following. */
-const endings = ["unknown-log", "offset-trimmed", "keys-not-kept"];
+const endings = ["unknown-log", "keys-not-kept"];
 
 export class Tables {
   readonly #scene: Scene;
