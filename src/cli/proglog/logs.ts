@@ -1,5 +1,5 @@
 /**
- * `proglog logs`: lists, shows, creates, changes, compacts and deletes logs.
+ * `proglog logs`: lists, shows, creates, changes, compacts, trims and deletes logs.
  *
  * The leader decides whether a change is possible. `set` and `delete` fail if the log doesn't
  * exist. Otherwise, a typo in `set` would create a log. `create` never changes a log that exists.
@@ -32,11 +32,22 @@ import {
 import { Progress } from "./progress.ts";
 import { jobsToDrop } from "./deletion.ts";
 import { acceptDamage } from "./records/accept-damage.ts";
+import { trim, trimPointOf } from "./records/trim.ts";
+import type { TrimAction } from "./records/trim.ts";
 import { partitionCounts } from "./kafka/partition-notes.ts";
 import { waitingFor } from "./wait-notices.ts";
 
-const actions = ["list", "show", "create", "set", "compact", "accept-damage", "delete"] as const;
-const actionWords = "list, show, create, set, compact, accept-damage or delete";
+const actions = [
+  "list",
+  "show",
+  "create",
+  "set",
+  "compact",
+  "trim",
+  "accept-damage",
+  "delete",
+] as const;
+const actionWords = "list, show, create, set, compact, trim, accept-damage or delete";
 const removalTime = {
   ...optionTable.retentionMs,
   range: [1, optionTable.retentionMs.range[1]],
@@ -70,6 +81,7 @@ type Action =
       readonly force: boolean;
     }
   | { readonly type: "create"; readonly name: string; readonly settings: LogSettings }
+  | TrimAction
   | Change;
 
 type Change = { readonly name: string; readonly force: boolean } & (
@@ -86,6 +98,7 @@ export const logsCommand: ProglogCommand = {
     ["proglog logs set orders --keys", "find its records by key"],
     ["proglog logs set prices --compact", "keep each key's newest record"],
     ["proglog logs compact prices", "compact it now"],
+    ["proglog logs trim orders --before -7d", "delete its older records"],
     ["proglog logs delete orders", "delete it with all its records"],
   ],
   actions,
@@ -95,10 +108,11 @@ export const logsCommand: ProglogCommand = {
       .positional("name", { type: "string", describe: "Name of the log" })
       .option("prefix", { ...textFlag, describe: "List only logs whose names start with this" })
       .options(settingFlags)
+      .option("before", { ...textFlag, describe: "trim: an offset, a time, or latest for all" })
       .option("dry-run", { boolean: true, describe: "accept-damage: only list the lost records" })
       .option("force", {
         boolean: true,
-        describe: "set, delete: even if records or jobs are lost; accept-damage: even if in doubt",
+        describe: "set, trim, delete: even if data is lost; accept-damage: even if in doubt",
       })
       .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
@@ -125,14 +139,18 @@ function actionOf(split: SplitArguments): Action {
   const [dryRun, force] = [isOn(split, "dry-run"), isOn(split, "force")];
   if (dryRun && type !== "accept-damage")
     throw new UsageError("Only logs accept-damage takes --dry-run.");
-  if (force && !["set", "delete", "accept-damage"].includes(type))
-    throw new UsageError("Only logs set, delete and accept-damage take --force.");
+  if (force && !["set", "trim", "delete", "accept-damage"].includes(type))
+    throw new UsageError("Only logs set, trim, delete and accept-damage take --force.");
+  const before = textOf(split, "before");
+  if (before !== undefined && type !== "trim")
+    throw new UsageError("Only logs trim takes --before.");
   if (type === "list") {
     if (name === undefined) return { type, prefix };
     throw new UsageError("logs list takes --prefix, not a name.");
   }
   if (typeof name !== "string") throw new UsageError(`logs ${type} needs the name of a log.`);
   if (type === "accept-damage") return { type, name, dryRun, force };
+  if (type === "trim") return { type, name, before: trimPointOf(before), force };
   if (type === "delete") return { type, name, force };
   if (type !== "create" && type !== "set") return { type, name };
   if (type === "set" && !hasSettings) {
@@ -183,6 +201,8 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       const covered = coveredBy(await client.logs({ ...limits, prefix: listedName(name) }), name);
       const names = covered.map((log) => log.name);
       return acceptDamage(names, { dryRun, force, isJsonPrinted }, session);
+    } else if (action.type === "trim") {
+      await output.line(await trim(action, isJsonPrinted, session));
     } else if (action.type === "compact") {
       await compact(action.name, isJsonPrinted, session);
     } else {

@@ -21,13 +21,12 @@ interface Shown {
   readonly body: ComponentChildren;
   /** The text of the button that agrees. */
   readonly verb: string;
-}
-
-/** The question before a destructive change. It closes as soon as the user agrees. */
-interface Question extends Shown {
   /** The name that the user has to type first. */
   readonly name?: string;
 }
+
+/** The question before a destructive change. It closes as soon as the user agrees. */
+type Question = Shown;
 
 /** A form stays open until its change has succeeded, so that a mistake loses nothing. */
 interface Form extends Shown {
@@ -193,7 +192,7 @@ function Dialog({ shown }: { readonly shown: OpenDialog }): VNode {
   const [typed, type] = useState("");
   const [state, setState] = useState<Result | "busy" | undefined>(undefined);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  const name = "change" in shown ? shown.name : undefined;
+  const { name } = shown;
   const isReady = state !== "busy" && (name === undefined || typed.trim() === name);
   // The browser reports a close later, when another question may be open.
   const close = (): void => {

@@ -32,6 +32,7 @@ import { exactDuration, logFields } from "../data/settings.ts";
 import { useTopic } from "../kafka/topics.ts";
 import type { OfTopic } from "../kafka/topics.ts";
 import { removalFacts } from "../cleaning/compaction.tsx";
+import { TrimLog } from "./log-trim.tsx";
 
 const switchesOff = Object.fromEntries(switchSettings.map((name) => [name, false]));
 const zeros = Object.fromEntries(numberSettings.map((name) => [name, 0]));
@@ -73,6 +74,7 @@ export function LogSettings({ topic }: { readonly topic: string }): VNode {
   const tools = (
     <>
       <Change log={log} partitions={partitions} refusal={refusal} />
+      <TrimLog log={log} partitions={partitions} refusal={refusal} />
       <Delete log={log} partitions={partitions} refusal={refusal} />
     </>
   );

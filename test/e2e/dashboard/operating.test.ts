@@ -169,6 +169,24 @@ describe("logs and queues", () => {
     await stage.shows("h1", /^Logs$/);
   });
 
+  test("a partition is trimmed, and only with force while a group needs it", async () => {
+    await makeTopic("views", 2);
+    await stage.send("POST", "groups/counter/reset", { topic: "views", to: "earliest" });
+    await openAs("admin", "logs/views?tab=settings");
+    await stage.press(stage.button("Trim"));
+    await page.locator("dialog [name=partition]").selectOption({ label: "1" });
+    await field("Offset").fill("100");
+    await field("Type views to confirm").fill("views");
+    await submit();
+    await stage.shows("dialog [role=alert]", /the Kafka group "counter" is at offset 0/);
+    await expectSound();
+    await page.locator("dialog [name=force]").selectOption("yes");
+    await submit();
+    await stage.shows("#result", /^The log views~1 now starts at offset 100\./);
+    expect(await stage.send("GET", "logs/views")).toMatchObject({ startOffset: 0 });
+    await stage.send("DELETE", "logs/views");
+  });
+
   test("creating never changes a log, and changing never creates one", async () => {
     await stage.makeLog("brief");
     await openAs("admin", "");
