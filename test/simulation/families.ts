@@ -30,6 +30,7 @@ import { withTenants } from "./model/queues/tenants.ts";
 import { withRemoval } from "./model/removal/plan.ts";
 import { withSchedules } from "./model/schedules/plan.ts";
 import { withTransactions } from "./model/transactions.ts";
+import { withTrims } from "./model/trims.ts";
 import { basePlan, departureClasses, spoilingClasses } from "./plan.ts";
 import type { FaultClass, Plan } from "./plan.ts";
 import { withSlowness } from "./slowness.ts";
@@ -99,6 +100,7 @@ const families = {
   burst: { salt: 29_000_000, steps: 500, extend: withBurst },
   fairness: { salt: 30_000_000, steps: 500, extend: withSlowTenants },
   groups: ofModel(31_000_000, groupPlan, 5000),
+  trims: ofModel(34_000_000, trimPlan),
   upgrade: { salt: 32_000_000, steps: 4000, extend: withUpgrade },
 } satisfies Record<string, Family>;
 
@@ -187,6 +189,16 @@ function strictPlan(usual: Plan, random: SeededRandom): Plan {
     ...[withLongJobs(plain), withRemoval(usual, true), withDisasterRecoveries(plain)],
   ];
   return withStrictOrder(random.pick(plans));
+}
+
+function trimPlan(usual: Plan, random: SeededRandom): Plan {
+  const plans = [
+    () => withRewinds(strictPlan(usual, random), 0.5),
+    () => withJobOptions(badQueues(usual)),
+    () => anyFeatures(usual, random),
+    () => withBucket(anyFeatures(usual, random)),
+  ];
+  return withTrims(random.pick(plans)());
 }
 
 function groupPlan(usual: Plan, random: SeededRandom): Plan {

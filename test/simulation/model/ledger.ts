@@ -55,6 +55,15 @@ export interface TrueRecord extends Moment {
   removed?: Moment & { readonly wallMs: number };
 }
 
+export interface TrueTrim extends Moment {
+  /** Where the log started afterwards. */
+  readonly startOffset: number;
+  /** By a wall clock that is right. */
+  readonly wallMs: number;
+  /** Set at the end of the run, if a call of `trim` explains it (trims.ts). */
+  isAsked?: boolean;
+}
+
 type TrueSettings = {
   readonly [Name in keyof LogSettings]-?: NonNullable<LogSettings[Name]>;
 } & { readonly at: number };
@@ -67,8 +76,7 @@ export class TrueLog {
   startOffset = 0;
   /** All settings that it has had, oldest first. */
   readonly settings: TrueSettings[] = [];
-  /** Where it started after each trim, the trim's entry, and its time by a right wall clock. */
-  readonly trims: Readonly<Record<"startOffset" | "index" | "wallMs", number>>[] = [];
+  readonly trims: TrueTrim[] = [];
   /** By offset. */
   readonly records: TrueRecord[] = [];
 
@@ -350,7 +358,12 @@ export class Ledger {
       this.logs.set(row.log, log);
       if (state.startOffset > log.startOffset) {
         this.trimCount += 1;
-        log.trims.push({ startOffset: state.startOffset, index, wallMs: this.wallMs });
+        log.trims.push({
+          startOffset: state.startOffset,
+          index,
+          at: this.now,
+          wallMs: this.wallMs,
+        });
       }
       log.startOffset = state.startOffset;
       log.noteSettings(row, this.now);

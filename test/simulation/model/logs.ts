@@ -159,12 +159,15 @@ class Keeper {
   /** Retention by age deletes no record before its time. */
   #judgeTrims(log: TrueLog): void {
     const { world } = this.#scene;
-    if (log.startOffset === 0 || log.hasHadSizeLimit) return;
+    const unasked = log.trims.filter(({ isAsked }) => isAsked !== true);
+    if (unasked[0] === undefined || log.hasHadSizeLimit) return;
     const keptMs = Math.min(...log.settings.map(({ retentionMs }) => retentionMs || Infinity));
-    if (keptMs === Infinity)
-      world.violate("unasked", `${String(log)} was trimmed, but never had a retention`);
+    if (keptMs === Infinity) {
+      const what = `was trimmed at step ${unasked[0].at}, but never had a retention`;
+      world.violate("unasked", `${String(log)} ${what}, and no call explains that`);
+    }
     if (!world.wallClocks.areTrusted) return;
-    for (const { startOffset, wallMs } of log.trims) {
+    for (const { startOffset, wallMs } of unasked) {
       const newest = log.records
         .slice(0, startOffset)
         .findLast(({ removed }) => (removed?.wallMs ?? Infinity) > wallMs);

@@ -29,12 +29,15 @@ import { results } from "./results.ts";
 import { schedules } from "./schedules/schedules.ts";
 import { Settings } from "./settings.ts";
 import { transactions } from "./transactions.ts";
+import { trims } from "./trims.ts";
 import { Writes } from "./writes.ts";
 
 /** A new feature joins the model here. */
 const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   // Its probe comes first, because others delete topics to make room.
   kafka,
+  // It finds out which trims were asked for, before the others judge them.
+  trims,
   logs,
   appends,
   reads,

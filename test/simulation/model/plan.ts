@@ -40,6 +40,8 @@ export interface ModelPlan {
   readonly limits: Pick<NodeLimits, "producers" | "cursorsMax">;
   /** Whether programs make many calls without awaiting them (pipelines.ts). */
   readonly hasPipelines?: true;
+  /** Whether programs trim logs (trims.ts). */
+  readonly hasTrims?: true;
   /** The family decides which of these a run has. None has both queues and Kafka. */
   readonly queues?: QueuePlan;
   readonly kafka?: KafkaPlan;

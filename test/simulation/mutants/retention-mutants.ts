@@ -26,10 +26,10 @@ export const retentionMutants: readonly Mutant[] = [
     rule: "R-S9",
     why: "a deposed leader has dropped records that all others keep",
     file: "src/replica/replica.ts",
-    find: "async trim(trim: readonly LogTrim[]): Promise<void> {",
+    find: "    return (await this.#command(frameKinds.logs, { trim, terms }))",
     replace:
-      "async trim(trim: readonly LogTrim[]): Promise<void> {\n" +
-      "    for (const [one, offset] of trim) this.logs.trim(one, offset);",
+      "    for (const [one, offset] of trim) this.logs.trim(one, offset);\n" +
+      "    return (await this.#command(frameKinds.logs, { trim, terms }))",
   },
   {
     name: "trimmed-bytes-gone-before-the-checkpoint",
@@ -50,5 +50,40 @@ export const retentionMutants: readonly Mutant[] = [
     replace: "await this.#restore(state);",
     needs: ({ faults, options }) =>
       faults.has("install-crashes") && options.retentionBytes + options.retentionMs > 0,
+  },
+  {
+    name: "trim-overlooks-parked-jobs",
+    rule: "R-L6",
+    why: "a trim without force deletes jobs that are delayed or dead",
+    family: "trims",
+    file: "src/state-machine/cleaning/trims.ts",
+    find: "const offset = jobs.firstKept;",
+    replace: "const offset = jobs.floor;",
+    needs: ({ model }) => model?.queues !== undefined,
+  },
+  {
+    name: "trim-overlooks-cursors",
+    rule: "R-S9",
+    why: "a trim without force deletes records that a consumer hasn't read",
+    family: "trims",
+    file: "src/state-machine/cleaning/trims.ts",
+    find: "[...ofQueues, ...ofCursors]",
+    replace: "[...ofQueues, ...ofCursors.slice(0, 0)]",
+  },
+  {
+    name: "late-trim-takes-newer-records",
+    rule: "R-S9",
+    why: "a late or repeated trim to the end deletes records that were appended after the call",
+    family: "trims",
+    file: "src/service/cleaning/trims.ts",
+    find: "Math.min(ownEnd, notedEnd);",
+    replace: "ownEnd;",
+    also: [
+      {
+        file: "src/client/core/cleaning/trim.ts",
+        find: 'point === "latest" ? await beforeChange(findEnd(limits)) : point;',
+        replace: "(void findEnd, point);",
+      },
+    ],
   },
 ];

@@ -188,7 +188,10 @@ export class JobHistory {
         // rewinds.ts checks which jobs a rewind skips.
         return event.parked === undefined;
       case "skip":
-        return queue.log.hasHadSizeLimit;
+        return (
+          queue.log.hasHadSizeLimit ||
+          queue.log.trims.some(({ index, isAsked }) => isAsked === true && index === event.index)
+        );
       case "erase":
         return (
           record.removed?.index === event.index ||
