@@ -11,7 +11,7 @@ import { progressText } from "../../common/api/queues/job-options.ts";
 import type * as api from "../../common/api/queues/queues.ts";
 import { present } from "../../common/assert.ts";
 import { ProglogError } from "../../common/errors.ts";
-import { formatFor } from "../../common/formats.ts";
+import { formatVersionNext } from "../../common/formats.ts";
 import type { Random } from "../../common/random.ts";
 import { jobError } from "../../replica/refusals.ts";
 import type { QueueChange } from "../../state-machine/queues/table.ts";
@@ -198,7 +198,7 @@ export class Settlement {
         parked: queue.jobs.parked(lease.offset),
         isSuspect: isSuspect(queue, lease.offset),
         keptLease: events.isOn ? lease.text : undefined,
-        storesPostponement: replica.state.format >= formatFor.keptJobs,
+        storesPostponement: replica.state.format >= formatVersionNext,
         nowMs: replica.nowMs(),
         random,
       });

@@ -87,6 +87,8 @@ test.each(["grpc", "http"] as const)("a strict queue over %s blocks and rewinds"
   expect((await queue.dead().next()).value).toMatchObject({ offset: 0, blocks: 2 });
   expect((await queue.blocked().next()).value).toMatchObject({ offset: 1, blockedBy: 0 });
   expect(await queue.job(2)).toMatchObject({ state: "blocked", blockedBy: 0 });
+  const states = await Array.fromAsync(queue.jobs({ key: "k" }), ({ state }) => state);
+  expect(states).toEqual(["dead", "blocked", "blocked"]);
   expect(await queue.cancel({ state: "blocked", offsets: [1] })).toBe(1);
   await queue.retryDead();
   await worker.drained();

@@ -401,3 +401,27 @@ describe.each(["leader", "follower", "gateway"])("single jobs at the %s", (serve
     expect(await found.json()).toMatchObject({ jobs: [{ offset: 1003, priority: "lowest" }] });
   });
 });
+
+test.each(["leader", "follower", "gateway"])("the %s lists jobs of all states", async (server) => {
+  const send = sender(server);
+  const log = `/logs/states-${server}`;
+  await send("PUT", log, {}, tokenOf("admin"));
+  await send("PUT", `${log}/queues/q`, {});
+  const each = ["a/1", "b", "a/2", "a/1"].map((key) => ({ key }));
+  await send("POST", `${log}/data`, { messages: [0, 1, 2, 3], each });
+  const { body } = await send("POST", `${log}/queues/q/take`, { worker: "w", max: 3 });
+  const [{ lease }] = (body as { jobs: [{ lease: string }] }).jobs;
+  await send("POST", `${log}/queues/q/settle`, { worker: "w", failed: [{ lease, giveUp: true }] });
+  const list = `${log}/queues/q/unfinished?keyPrefix=a/&limit=2`;
+  const time = expect.any(String) as string;
+  expect((await send("GET", list, undefined, tokenOf("read"))).body).toMatchObject({
+    jobs: [
+      { offset: 0, state: "dead", diedAt: time },
+      { offset: 2, state: "active", dueAt: time, worker: "w" },
+    ],
+    next: 3,
+  });
+  const rest = { jobs: [{ offset: 3, state: "waiting" }], next: null };
+  expect((await send("GET", `${list}&from=3`)).body).toMatchObject(rest);
+  expect((await send("GET", list, undefined, scoped)).status).toBe(403);
+});

@@ -1,8 +1,8 @@
 /** `queue.jobs()`: the jobs of all states in one list. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import { stateOfListed } from "../../../../src/common/api/queues/queues.ts";
-import { TestCluster } from "../../../../src/testing/index.ts";
+import { encodeRecords } from "../../../../src/common/record.ts";
 import { delayed, hourMs, named, start } from "./world.ts";
 
 type Jobs = AsyncIterable<{ readonly offset: number; readonly state: string }>;
@@ -48,16 +48,22 @@ test("lists each job once, although all change their states between two pages", 
   expect(await linesOf(jobs)).toEqual(rest);
 });
 
-test("always has a job of a running chain, whenever its step commits", async () => {
-  const cluster = await TestCluster.start({ nodes: 1, seed: 1, diskLatencyMs: 4 });
-  onTestFinished(async () => cluster.close());
-  const queue = cluster.client().log("steps", { create: true }).queue("steps");
-  await queue.add("step", { key: "run" });
-  queue.work(async (job) => queue.add("step", { key: "run", after: job }), {
-    onError: () => undefined,
-  });
-  for (let count = 0; count < 100; count += 1)
-    expect(await linesOf(queue.jobs({ key: "run" }))).not.toEqual([]);
+test("has the successor of a job that finishes during the search", async () => {
+  const world = await start({ leaseMs: hourMs });
+  await world.add("run");
+  await world.take();
+  const { replica, logs } = world.core();
+  const lane = replica.budget.lane("queues");
+  const turn = Promise.withResolvers<undefined>();
+  const take = vi.spyOn(lane, "take").mockReturnValueOnce(turn.promise);
+  const listing = world.queues().listJobs({ ...named, state: "any", key: "run" });
+  await world.cluster.until(() => take.mock.calls.length > 0);
+  const job = { log: named.log, queue: named.name, lease: world.lease(0) };
+  const records = encodeRecords([{ key: "run", value: Buffer.from("next") }]);
+  await world.run(logs.records(1).produce({ records, job }));
+  turn.resolve(undefined);
+  const jobs = [{ record: { offset: 1 }, state: "waiting" }];
+  expect(await world.run(listing)).toMatchObject({ jobs, next: null });
 });
 
 test("leaves out the tombstone of an erasure", async () => {

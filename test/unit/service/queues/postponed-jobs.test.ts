@@ -25,11 +25,11 @@ test("names a job that is postponed again and again, even after an election", as
   const { cluster, add, attempt, finding, newLeader } = await start(3);
   await add(delayed("timer", 72 * hourMs), "stuck");
   await attempt({ retryMs: 1.5 * hourMs });
-  await cluster.advance(1.5 * hourMs + 1000);
+  await cluster.skip(1.5 * hourMs + 1000);
   expect(await finding()).toBeUndefined();
   await attempt({ interrupted: true });
   await attempt({ retryMs: hourMs });
-  await cluster.advance(hourMs);
+  await cluster.skip(hourMs);
   await newLeader();
   expect(await finding()).toMatchObject({
     severity: "warning",
@@ -48,7 +48,7 @@ test("ignores a long delay, a long backoff, and the time that a job waits for a 
   await take();
   await fail(0, { backoffMs: 72 * hourMs });
   await fail(1, { retryMs: 1000 });
-  await cluster.advance(5 * hourMs);
+  await cluster.skip(5 * hourMs);
   expect(await finding()).toBeUndefined();
 });
 
