@@ -150,8 +150,11 @@ export class ReplicaLoop {
       patienceMs: parts.options.clockPatienceMs,
     });
     const limits = { pendingBytesMax, entryBytesMax };
-    this.proposals = new Proposals(parts.clock, limits, () =>
-      Math.max(this.clockWatch.time.nowMs(), stampMsMin?.() ?? 0),
+    this.proposals = new Proposals(
+      parts.clock,
+      limits,
+      () => Math.max(this.clockWatch.time.nowMs(), stampMsMin?.() ?? 0),
+      () => this.applier.machine.format,
     );
     this.replicationWaits = new ReplicationWaits(parts.clock, parts.options.copyWaitsMax, () =>
       memberDisksOf(this.raft.status()),

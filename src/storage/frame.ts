@@ -90,6 +90,8 @@ export const frameKinds = {
    * Raft log only: an empty frame, written at a clean shutdown to mark all earlier ones as durable.
    */
   barrier: 18,
+  /** Entry: plain and atomic appends to any logs, which are applied in their order of arrival. */
+  writes: 19,
   /**
    * Commit log only: the records that remain in a range of offsets
    * (commit-log/cleaning/compacted-frames.ts).
@@ -101,8 +103,8 @@ export type FrameKind = (typeof frameKinds)[keyof typeof frameKinds];
 
 /** True for the kinds of entries whose body is records. */
 export function hasRecords({ kind }: Pick<FrameHeader, "kind">): boolean {
-  const { records, logRecords, atomicRecords } = frameKinds;
-  return kind === records || kind === logRecords || kind === atomicRecords;
+  const { records, logRecords, atomicRecords, writes } = frameKinds;
+  return kind === records || kind === logRecords || kind === atomicRecords || kind === writes;
 }
 
 const knownKinds = new Set<number>(Object.values(frameKinds));

@@ -187,7 +187,7 @@ function summaryOf({ frames }: ScannedFile, bytes: Buffer): string {
       vote = frameBody(bytes, position, header).toString();
       termMin = Math.min(termMin, header.term);
       termMax = Math.max(termMax, header.term);
-    } else if (header.kind < frameKinds.hardState) {
+    } else if (header.kind < frameKinds.hardState || header.kind === frameKinds.writes) {
       indexMin = Math.min(indexMin, header.key);
       indexMax = Math.max(indexMax, header.key);
     }

@@ -7,16 +7,18 @@ export const atomicMutants: readonly Mutant[] = [
     rule: "R-L19",
     why: "appends are sorted by log, so a later one changes a key that was already checked",
     file: "src/replica/proposals.ts",
-    find: "if (waiting.every(({ atomic }) => atomic === undefined)) return",
-    replace: "return",
+    find: "const waiting = this.#waiting.filter((pending) => !pending.isDone);",
+    replace:
+      "const waiting = this.#waiting.filter((pending) => !pending.isDone).sort((one, other) => mainAppendOf(one.write).log - mainAppendOf(other.write).log);",
   },
   {
     name: "atomic-part-is-checked-again",
     rule: "R-L19",
     why: "remembering one part evicts the producer of the next, which is then dropped alone",
     file: "src/state-machine/state-machine.ts",
-    find: "if (part.terms !== undefined) this.#accept(part, part.terms, place, result);",
-    replace: "return this.#append(part, term);",
+    find: "        if (why !== undefined) {\n",
+    replace:
+      "        if (why === undefined && this.#plainFaultOf({ part, condition, block }, position)) {\n          part.dropped.push({ ...condition, block: -1, why: { type: 'void' } });\n          continue;\n        }\n        if (why !== undefined) {\n",
   },
   {
     name: "atomic-keys-are-decided-one-by-one",
@@ -32,8 +34,8 @@ export const atomicMutants: readonly Mutant[] = [
     rule: "R-L19",
     why: "a transfer is applied although its second log has moved on",
     file: "src/state-machine/state-machine.ts",
-    find: "for (const [part, { log, terms }] of parts.entries()) {",
-    replace: "for (const [part, { log, terms }] of parts.slice(0, 1).entries()) {",
+    find: "for (const [nth, { part, condition }] of members.entries()) {",
+    replace: "for (const [nth, { part, condition }] of members.slice(0, 1).entries()) {",
   },
   {
     name: "atomic-part-without-conditions-is-not-followed",

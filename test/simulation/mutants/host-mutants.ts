@@ -96,8 +96,8 @@ export const hostMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "an expected offset is compared with a wrong one, because refused records count",
     file: "src/state-machine/state-machine.ts",
-    find: "const actualOffset = offset + condition.firstRecord - droppedCount;",
-    replace: "const actualOffset = offset + condition.firstRecord;",
+    find: "part.droppedCount += count;",
+    replace: "",
     needs: ({ clients, link }) =>
       clients.conditionalRate > 0.5 && clients.writers > 3 && link.gridMs === 40,
   },
@@ -106,8 +106,8 @@ export const hostMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "an append is acknowledged at an offset that isn't its own",
     file: "src/replica/proposals.ts",
-    find: "const offset = result.offset + pending.firstRecord - droppedCount;",
-    replace: "const offset = result.offset + pending.firstRecord;",
+    find: "this.#droppedCount += 1;",
+    replace: "this.#droppedCount += 1; this.#offset += count;",
   },
   {
     name: "read-not-awaiting-apply",

@@ -23,7 +23,7 @@ export const queueMutants: readonly Mutant[] = [
     rule: "R-L6",
     why: "a job whose result is in the log runs again",
     file: "src/state-machine/state-machine.ts",
-    find: "if (job !== undefined) this.#queues.step(job, result ?? { log, offset });",
+    find: "if (job !== undefined) this.#queues.step(job, result);",
     replace: "",
   },
   {

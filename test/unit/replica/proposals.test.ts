@@ -9,12 +9,13 @@ import { Proposals } from "../../../src/replica/proposals.ts";
 import type { Appended } from "../../../src/replica/proposals.ts";
 import { refusalError } from "../../../src/replica/refusals.ts";
 import {
+  blockBytesOf,
   conditionBytesMax,
-  conditionBytesOf,
   decodeConditions,
+  partBytes,
 } from "../../../src/state-machine/command.ts";
 import type { Append } from "../../../src/state-machine/command.ts";
-import type { Applied, AppliedPart } from "../../../src/state-machine/state-machine.ts";
+import type { Applied, AppliedPart, Dropped } from "../../../src/state-machine/state-machine.ts";
 import { framePreamble, readHeader } from "../../../src/storage/frame.ts";
 import { manualClock } from "../storage/simulated.ts";
 import type { ManualClock } from "../storage/simulated.ts";
@@ -56,6 +57,11 @@ function codes(): string[] {
   });
 }
 
+/** The append with this condition block was dropped. The leader needs no more to know which. */
+function dropOf(block: number, why: Dropped["why"]): Dropped {
+  return { block, why, firstRecord: 0, count: 0, position: 0, bytes: 0 };
+}
+
 const nothingDropped = { offset: 10, timestampMs: 7, dropped: [] };
 
 test("appends that arrive together share an entry, and are answered in order with consecutive offsets", () => {
@@ -72,10 +78,10 @@ test("appends that arrive together share an entry, and are answered in order wit
 });
 
 test("a duplicate append gets the offset and time of the original", () => {
-  add("again");
+  add("again", 1000, { producer: { id: "p/a", sequence: 1 } });
   place(5, 1);
   const original = { sequence: 1, offset: 4, count: 1, timestampMs: 3 };
-  const dropped = [{ firstRecord: 0, count: 1, why: { type: "duplicate", original } as const }];
+  const dropped = [dropOf(0, { type: "duplicate", original })];
   proposals.applied(5, 1, ofDefault({ offset: 10, timestampMs: 7, dropped }));
   expect(answers[0]?.result).toEqual({ offset: 4, count: 1, timestampMs: 3, isDuplicate: true });
 });
@@ -96,7 +102,7 @@ test("the error of a dropped append has the offset that the next append then get
   add("c");
   place(1, 1);
   const why = { type: "mismatch", actualOffset: 11 } as const;
-  const dropped = [{ firstRecord: 1, count: 1, why }];
+  const dropped = [dropOf(0, why)];
   proposals.applied(1, 1, ofDefault({ ...nothingDropped, dropped }));
   expect(codes()).toEqual(["a 10", "b expected-offset-mismatch not_applied", "c 11"]);
   expect(answers[1]?.result).toMatchObject({ fields: { actualOffset: 11 } });
@@ -119,7 +125,7 @@ test("an append above the size of an entry goes alone, and doesn't hold up the o
 test("an entry has no more conditions than fit into its preamble", () => {
   const large = new Proposals(clock, { pendingBytesMax: 2 ** 30, entryBytesMax: 2 ** 30 });
   const append = appendOf("x", { expectedOffset: 0 });
-  const countMax = Math.floor(conditionBytesMax / conditionBytesOf(append));
+  const countMax = Math.floor((conditionBytesMax - partBytes) / blockBytesOf(append));
   for (let at = 0; at <= countMax; at += 1) {
     large.add(appendOf("x", { expectedOffset: at }), 1000, () => undefined);
   }
@@ -319,22 +325,14 @@ test("every refusal by the core has an error, and none claims that something was
   }
 });
 
-test("a void append, which has no records, gets its own entry and its own answer", () => {
+test("a void append, which has no records, gets its own answer", () => {
   const nothing = { records: Buffer.alloc(0), count: 0 };
   add("a");
   add("void", 1000, { ...nothing, producer: { id: "p/a", sequence: 1 } });
   add("b", 1000, { expectedOffset: 3 });
-  const taken = proposals.take();
-  expect(taken.map(({ data }) => readHeader(data, 0)?.count)).toEqual([1, 0, 1]);
-  for (const [at, { id }] of taken.entries()) proposals.accepted(id, at + 1, 1);
-  proposals.applied(1, 1, ofDefault(nothingDropped));
-  proposals.applied(2, 1, ofDefault({ ...nothingDropped, offset: 11 }));
-  const why = { type: "mismatch", actualOffset: 11 } as const;
-  proposals.applied(
-    3,
-    1,
-    ofDefault({ ...nothingDropped, dropped: [{ firstRecord: 0, count: 1, why }] }),
-  );
+  place(1, 1);
+  const dropped = [dropOf(1, { type: "mismatch", actualOffset: 11 })];
+  proposals.applied(1, 1, ofDefault({ ...nothingDropped, dropped }));
   expect(codes()).toEqual(["a 10", "void 11", "b expected-offset-mismatch not_applied"]);
 });
 
@@ -365,10 +363,11 @@ test("counts the appends that may still be applied in a term, even if they are a
 
 test("appends to several logs are each answered from the part of their own log", () => {
   const logs = { a: 10, b: 2, c: 10, d: 9, e: 2, f: 9, g: 10, h: 10, i: 10 };
-  for (const [name, log] of Object.entries(logs)) add(name, 1000, { log, count: 2 });
+  for (const [name, log] of Object.entries(logs))
+    add(name, 1000, { log, count: 2, expectedOffset: 0 });
   place(5, 1);
   const why = { type: "mismatch", actualOffset: 0 } as const;
-  const dropped = [2, 6].map((firstRecord) => ({ firstRecord, count: 2, why }));
+  const dropped = [1, 3].map((block) => dropOf(block, why));
   const parts = [
     { ...nothingDropped, log: 2, offset: 200, isGone: false },
     { ...nothingDropped, log: 9, isGone: true },
@@ -376,8 +375,8 @@ test("appends to several logs are each answered from the part of their own log",
   ];
   proposals.applied(5, 1, { parts });
   expect(codes()).toEqual([
-    ...["b 200", "e 202", "d unknown-log not_applied", "f unknown-log not_applied"],
-    ...["a 1000", "c expected-offset-mismatch not_applied", "g 1002"],
+    ...["a 1000", "b 200", "c expected-offset-mismatch not_applied", "d unknown-log not_applied"],
+    ...["e 202", "f unknown-log not_applied", "g 1002"],
     ...["h expected-offset-mismatch not_applied", "i 1004"],
   ]);
   expect(proposals.pendingBytes).toBe(0);

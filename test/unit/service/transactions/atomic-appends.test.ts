@@ -89,8 +89,8 @@ test("no append overtakes an atomic one, and each part counts as unapplied", asy
   const { appliedIndex } = replica;
   for (const log of [2, 1]) replica.propose(to(log), 1000, () => order.push(`after ${log}`));
   await cluster.until(() => order.length === 4);
-  expect(order).toEqual(["before", "atomic", "after 1", "after 2"]);
-  expect(replica.appliedIndex).toBe(appliedIndex + 3);
+  expect(order).toEqual(["before", "atomic", "after 2", "after 1"]);
+  expect(replica.appliedIndex).toBe(appliedIndex + 1);
 });
 
 test("a part is applied even if an earlier part has evicted its producer", async () => {

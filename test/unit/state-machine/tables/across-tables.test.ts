@@ -43,7 +43,11 @@ async function start() {
     apply(encodeCommand(tableKinds[name], [wanted], 1));
   const changeLogs = (changes: LogChanges) => apply(encodeLogChanges(changes, 7));
   const plain = (...appends: Append[]) => apply(encodeParts([{ log: 2, appends }], 1));
-  const atomic = (...parts: Append[]) => apply(encodeAtomic({ parts }, 1));
+  const atomic = (...parts: Append[]) => {
+    const applied = apply(encodeAtomic({ parts }, 1));
+    const why = applied.parts?.[0]?.dropped[0]?.why;
+    return { ...applied, drop: why?.type === "atomic" ? why.drop : undefined };
+  };
   apply(encodeSettings({ clusterId: "c1", segmentBytes: 2048, format: 5 }, 1));
   changeLogs({ create: [{ name: "t", partitions: 2, retentionBytes: 0, retentionMs: 0 }] });
   plain(one, one, one, one, one);

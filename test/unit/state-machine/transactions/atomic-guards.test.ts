@@ -31,9 +31,9 @@ function atomic(logs: readonly number[], timestampMs: number): Buffer {
 test.each([0, 1])("an entry changes nothing if the log of part %i is gone", async (part) => {
   const { logs, apply } = await start();
   apply(encodeLogChanges({ delete: [1] }, 1));
-  expect(apply(atomic(part === 0 ? [1, 0] : [0, 1], 1))).toMatchObject({
-    drop: { type: "gone", part },
-  });
+  expect(apply(atomic(part === 0 ? [1, 0] : [0, 1], 1)).parts?.[0]?.dropped).toMatchObject([
+    { why: { drop: { type: "gone", part } } },
+  ]);
   expect(logs.default.endOffset).toBe(0);
 });
 
