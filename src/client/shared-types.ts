@@ -2,7 +2,12 @@
  * The types that `proglog` and `proglog/http` both export, under the same names. Each of them is
  * part of the package's public interface.
  */
-export type { Compaction, Erasure } from "../common/api/cleaning/removal.ts";
+export type {
+  Compaction,
+  Erasure,
+  PrefixErasure,
+  StartedErasure,
+} from "../common/api/cleaning/removal.ts";
 export type { Trim } from "../common/api/cleaning/trim.ts";
 export type { DamageReport, LostRange } from "../common/api/damage.ts";
 export type {
@@ -31,7 +36,7 @@ export type {
   ScheduleSpec,
   SpecChange,
 } from "./core/apply/spec.ts";
-export type { CompactOptions } from "./core/cleaning/removal.ts";
+export type { CompactOptions, ErasePrefixOptions } from "./core/cleaning/removal.ts";
 export type { TrimOptions } from "./core/cleaning/trim.ts";
 export type { ClusterAdmin, ServerInfo } from "./core/cluster-admin.ts";
 export type { AcceptDamageOptions } from "./core/damage.ts";

@@ -66,27 +66,37 @@ const compact = jsonRoute({
   },
 });
 
+const started = { oneOf: [schema("Erasure"), schema("PrefixErasure")] } as const;
+
 const erase = jsonRoute({
   method: "POST",
   path: "/logs/{name}/erasures",
   operation: "erase",
   operationId: "erase",
-  summary: "Erase all records of a key, on every member",
-  description: "A topic's name erases the key in all its partitions.",
+  summary: "Erase all records of a key, or of every key with a prefix, on every member",
+  description:
+    "Give either `key` or `keyPrefix`. A topic's name erases in all its partitions. After a " +
+    "failure, a repeat finishes the work.",
   parameters: [ticketParameter],
   body: {
-    required: ["key"],
     properties: {
       logId,
       key: text,
+      keyPrefix: { ...text, description: "Erase every key that starts with this. Not empty" },
       encoding: { type: "string", enum: ["base64"], description: "The key is bytes" },
     },
   },
   // The longest key has 65 535 bytes, and JSON may need six characters for each.
   bodyBytesMax: 512 * 1024,
-  responses: { 202: { description: "It has started", content: json(schema("Erasure")) } },
-  problems: [...changeProblems, "keys-not-kept"],
-  async answer(exchange, { key, encoding, ...given }, log = "") {
+  responses: { 202: { description: "It has started", content: json(started) } },
+  problems: [...changeProblems, "keys-not-kept", "overloaded"],
+  async answer(exchange, { key, keyPrefix, encoding, ...given }, log = "") {
+    if (keyPrefix !== undefined) {
+      if ((key ?? encoding) !== undefined)
+        throw invalid("keyPrefix can't be combined with key or encoding.", "keyPrefix");
+      return [202, await exchange.call("erasePrefix", { ...given, log, keyPrefix })];
+    }
+    if (key === undefined) throw invalid("The body needs a key or a keyPrefix.", "key");
     const request = { ...given, log, key: encoding === undefined ? key : bytesOf(key) };
     return [202, await exchange.call("erase", request)];
   },

@@ -3,7 +3,7 @@
  * They describe the types in common/api/cleaning/removal.ts.
  */
 import { erasureStates } from "../../common/api/cleaning/removal.ts";
-import { integer, objectOf, text, timestamp } from "../openapi/description.ts";
+import { integer, objectOf, schema, text, timestamp } from "../openapi/description.ts";
 
 /** The settings of a log, as a request gives them. */
 export const removalSettingSchemas = {
@@ -28,6 +28,12 @@ export const removalFields = {
   erasing: { ...integer, description: "Number of erasures that aren't done, if any" },
 } as const;
 
+const remains = {
+  type: "array",
+  items: text,
+  description: "Copies that may remain even when it's done",
+} as const;
+
 export const removalSchemas = {
   Compaction: objectOf({
     offset: { ...integer, description: "The pass covers the records below this offset" },
@@ -46,8 +52,14 @@ export const removalSchemas = {
       unseenBy: {
         type: "array",
         items: text,
-        description: "Up to 10 cursors that haven't passed its tombstone",
+        description: "Up to 10 cursors that haven't reached its tombstone, or have skipped it",
       },
+      remains,
+      keys: { ...integer, description: "When it starts: 1 if the key had records, and 0 if not" },
     },
+  ),
+  PrefixErasure: objectOf(
+    { keys: { ...integer, description: "How many keys with the prefix are being erased" } },
+    { erasure: schema("Erasure"), remains },
   ),
 } as const;

@@ -50,9 +50,22 @@ export function explainBucket(
     ...explainMissingBucket(self),
     ...explainObjects(facts),
     ...(facts.checks === undefined ? [] : explainChecks(facts.checks)),
+    ...explainVersions(self),
     ...explainWork(facts),
     ...explainLimits(facts, limited),
   ];
+}
+
+/** A lifecycle rule may take care of them, which no answer shows. So this isn't a warning. */
+function explainVersions({ keepsVersions, isLeader }: Self): Finding[] {
+  if (keepsVersions !== true || !isLeader) return [];
+  const detail =
+    "The bucket has versioning, so old versions of deleted objects remain. They still contain " +
+    "erased records, even when the erasure is done.";
+  const action =
+    "Give the bucket a lifecycle rule that expires noncurrent versions and delete markers, and " +
+    "allow that much longer for each erasure.";
+  return [{ code: "bucket-keeps-versions", severity: "info", member: null, detail, action }];
 }
 
 /** The field `bucket` of an explanation. Undefined until the cluster has a bucket. */

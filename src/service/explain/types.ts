@@ -83,6 +83,7 @@ export const findingTable = {
   "bucket-forked": "the bucket has entries that the cluster lacks, so the cluster doesn't use it",
   "bucket-objects-missing": "the bucket lacks objects with offloaded records",
   "bucket-foreign-objects": "the bucket has objects that a copy of the cluster may have written",
+  "bucket-keeps-versions": "the bucket keeps old versions of objects, which erasures can't reach",
   "bucket-other-clusters": "other clusters in the bucket may still have erased values",
   "backup-damaged": "the backup lacks an intact object, and has no new base yet",
   "backup-has-gap": "some earlier times can't be restored",

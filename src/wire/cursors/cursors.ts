@@ -67,9 +67,10 @@ export function cursorChangeToWire(request: CursorRequest): ChangeCursorRequest 
 function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["change"]> {
   switch (request.type) {
     case "put": {
-      const { epoch = 0, reset = false } = request;
+      const { epoch = 0, reset = false, skippedErasures } = request;
       const from = request.from === undefined ? undefined : BigInt(request.from);
-      return { $case: "put", value: { offset: BigInt(request.offset), epoch, reset, from } };
+      const offset = BigInt(request.offset);
+      return { $case: "put", value: { offset, epoch, reset, from, skippedErasures } };
     }
     case "claim": {
       const { holder, epoch = 0, waitMs = 0, leaseMs } = request;
@@ -88,10 +89,23 @@ export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
   const meant = { log, name, id: cursorId === 0 ? undefined : cursorId, logId, filter };
   switch (change?.$case) {
     case "put": {
-      const { epoch, reset, from: seen } = change.value;
+      const { epoch, reset, from: seen, skippedErasures } = change.value;
       const offset = offsetFrom(change.value.offset, "offset");
       const from = seen === undefined ? undefined : offsetFrom(seen, "from");
-      return { type: "put", log, name, id: meant.id, logId, filter, offset, epoch, reset, from };
+      const { id } = meant;
+      return {
+        type: "put",
+        log,
+        name,
+        id,
+        logId,
+        filter,
+        offset,
+        epoch,
+        reset,
+        from,
+        skippedErasures,
+      };
     }
     case "claim": {
       const { holder, epoch, waitMs, leaseMs } = change.value;

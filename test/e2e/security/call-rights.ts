@@ -37,7 +37,8 @@ export const grpcRights: Decisions = {
     Explain
     AcceptDamage AddMember Backup ChangeCursor ChangeJobs ChangeTopic CompactLog CompareState
     Consume ConsumeBatches ConsumeStream CreateTopic DeleteLog DeleteQueue DeleteSchedule
-    DemoteMember Erase Exchange FetchSnapshot Form GetBucketReport GetCursor GetJob GetLog
+    DemoteMember Erase ErasePrefix Exchange FetchSnapshot Form GetBucketReport GetCursor GetJob
+    GetLog
     GetOutcome GetQueue GetTopic GetWipeState GrowTopic Join Leave ListCursors ListErasures
     ListGroups ListJobs ListQueues ListSchedules Produce ProduceBatch ProduceStream
     PromoteMember PutLog PutQueue PutSchedule ReadSegment RemoveMember ResetGroup RunBucketTask

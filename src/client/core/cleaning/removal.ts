@@ -4,11 +4,14 @@
  * Invariant: an erasure names exactly the key that the program gave. Nothing is turned into text.
  */
 import { partitionName, topicOf } from "../../../common/api/log-description.ts";
+import { emptyPrefixText } from "../../../common/api/cleaning/removal.ts";
 import type {
   Compaction,
   CompactRequest,
   Erasure,
   ErasuresPage,
+  PrefixErasure,
+  StartedErasure,
 } from "../../../common/api/cleaning/removal.ts";
 import { callSafely, printFirstError } from "../../../common/callbacks.ts";
 import { ProglogError } from "../../../common/errors.ts";
@@ -31,6 +34,12 @@ export interface CompactOptions {
   readonly timeoutMs?: Milliseconds | undefined;
   /** Called with the progress about once a second, and when the compaction finishes. */
   readonly onProgress?: ((compaction: Compaction) => unknown) | undefined;
+}
+
+/** The keys for `erase`, and the call's options. */
+export interface ErasePrefixOptions extends CallOptions {
+  /** Erases every key that starts with this text. It can't be empty. */
+  readonly keyPrefix: string;
 }
 
 /** How long the leader may hold one call. */
@@ -113,12 +122,40 @@ function lateError({ progress }: Compaction): ProglogError {
   return new ProglogError("unavailable", detail, { outcome: null });
 }
 
-export async function eraseKey(
+export async function eraseKeys(
+  log: LogLookup,
+  given: string | Uint8Array | ErasePrefixOptions,
+  options: CallOptions,
+): Promise<StartedErasure | PrefixErasure> {
+  return isPrefixOptions(given) ? erasePrefix(log, given, options) : eraseKey(log, given, options);
+}
+
+function isPrefixOptions(given: unknown): given is ErasePrefixOptions {
+  return typeof given === "object" && given !== null && "keyPrefix" in given;
+}
+
+async function erasePrefix(
+  log: LogLookup,
+  { keyPrefix, ...others }: ErasePrefixOptions,
+  options: CallOptions,
+): Promise<PrefixErasure> {
+  const erase = async (limits: Deadline): Promise<PrefixErasure> => {
+    if (keyPrefix === "") throw invalid(emptyPrefixText);
+    if (typeof (keyPrefix as unknown) !== "string")
+      throw invalid(`Option keyPrefix must be a string, not ${typeof keyPrefix}.`);
+    checkKey(keyPrefix);
+    const place = await beforeChange(log.place(limits, "topic"));
+    return log.calls.ask("erasePrefix", { ...place, keyPrefix }, limits);
+  };
+  return log.change({ ...others, ...options }, [], erase);
+}
+
+async function eraseKey(
   log: LogLookup,
   given: string | Uint8Array,
   options: CallOptions,
-): Promise<Erasure> {
-  const erase = async (limits: Deadline): Promise<Erasure> => {
+): Promise<StartedErasure> {
+  const erase = async (limits: Deadline): Promise<StartedErasure> => {
     // The caller may change the bytes between tries.
     const key = isBytes(given) ? new Uint8Array(given) : checkKey(given);
     const place = await beforeChange(log.place(limits, "topic"));
