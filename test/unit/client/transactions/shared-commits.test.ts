@@ -381,6 +381,28 @@ test("callers whose functions wait are rarely invited", async () => {
   expect(runCount).toBeLessThan(2.3 * 90);
 });
 
+test.each([
+  ["before", 20],
+  ["before", 4000],
+  ["after", 20],
+  ["after", 4000],
+])("three callers that wait %s their read, for %i ms, take turns", async (when, waitMs) => {
+  const { cluster, client } = await simulated();
+  const log = client.log<number>("a", { create: { keys: true }, json: true });
+  await log.produce(0, { key });
+  let runCount = 0;
+  const fn = async (tx: Transaction) => {
+    runCount += 1;
+    if (when === "before") await cluster.clock.sleep(waitMs);
+    const last = await tx.last(log, key);
+    if (when === "after") await cluster.clock.sleep(waitMs);
+    tx.produce(log, (last?.data ?? 0) + 1, { key });
+  };
+  await Promise.all(range(3).map(async () => client.transaction(fn, { timeoutMs: 15_000 })));
+  // One wins, and the others run once more. None has a useless run as a guest.
+  expect(runCount).toBe(5);
+});
+
 test("on a full disk, orders for one key are not applied, and their errors say why", async () => {
   const { cluster, client } = await simulated();
   const log = client.log<number>("a", { create: { keys: true }, json: true });
