@@ -361,7 +361,7 @@ export class LivenessProbe {
     const waitMs = this.#roundMs;
     const quickMs = clock.now() + waitMs / 2;
     const pending = [...this.turnsAt(server), ...witnessesFor(server)];
-    if (!pending.includes(server) && (!isPinged || pending.length === 0)) pending.unshift(server);
+    if (!isPinged && !pending.includes(server)) pending.unshift(server);
     const terms: number[] = [];
     const quick = new Set<string>();
     const ask = async (asked: string): Promise<void> => {

@@ -281,12 +281,16 @@ export class Members extends Servers {
 
   /** Picks one follower. A seed may be the leader under another name, so it's the last choice. */
   override witnessesFor(suspect: string): readonly string[] {
-    if (this.liveness.isBalanced(suspect)) return [];
-    const fit = lowest(this.othersThan(suspect), (address) => {
+    // A single node is never replaced, so a probe at any of its addresses only adds to its work.
+    if (this.#members.length === 1 || this.liveness.isBalanced(suspect)) return [];
+    const others = this.othersThan(suspect);
+    // The only address may be that of a follower, or of a load balancer that has shown one node.
+    if (others.length === 0) return this.health.isAnyBusy ? [] : [suspect];
+    const fit = lowest(others, (address) => {
       const isFollower = address !== this.#leader && this.#advertised.includes(address);
       return 2 * Number(!this.#isReady(address)) + Number(!isFollower);
     });
-    return fit.splice((this.#turn += 1) % Math.max(1, fit.length), 1);
+    return fit.splice((this.#turn += 1) % fit.length, 1);
   }
 
   override prepare(limits: Deadline, need: Need): Promise<void> | undefined {

@@ -406,3 +406,19 @@ test("a stream stays at a standby while the other members fail", async () => {
   servers.failed("a:1");
   expect(servers.shouldLeave("far:1")).toBe(false);
 });
+
+test("a single node isn't probed while it's overdue, not even under another name", async () => {
+  const servers = serversOf({ "a:1": Promise.resolve(status), "alias:1": Promise.resolve(status) });
+  await servers.refresh();
+  expect(servers.witnessesFor("a:1")).toEqual([]);
+});
+
+test("the only address of a larger cluster is probed, unless it says that it's busy", async () => {
+  const other = { ...member, id: "2", name: "n2", rpcAddr: "b:1", isLeader: false };
+  const list = statusOf([{ ...member, isLeader: true }, other]);
+  const servers = serversOf({ "proxy:1": Promise.resolve(list) }, { discovery: false });
+  await servers.refresh();
+  expect(servers.witnessesFor("proxy:1")).toEqual(["proxy:1"]);
+  servers.health.noteBusy("proxy:1");
+  expect(servers.witnessesFor("proxy:1")).toEqual([]);
+});
