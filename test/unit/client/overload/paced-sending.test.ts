@@ -60,6 +60,32 @@ test.each([1250, 100])("a link of %i kB/s is full of appends that succeed", (byt
   expect(counts.heldBack).toBeGreaterThan(0);
 });
 
+test("appends that only wait for their commit don't make a link seem quicker", () => {
+  let nowMs = 0;
+  const pace = new PacedSending<AppendCall>({ now: () => nowMs });
+  const open: Batch<AppendCall>[] = [];
+  const send = (atMs: number, bytes: number) => {
+    nowMs = atMs;
+    const batch = { calls: [{}, {}], size: bytes, options: {} } as unknown as Batch<AppendCall>;
+    open.push(batch);
+    pace.noteSent([batch], open);
+  };
+  const answer = (atMs: number, timestampMs: number) => {
+    nowMs = atMs;
+    const receipt = { offset: 0, count: 1, timestampMs, duplicate: false };
+    for (const batch of open.splice(0, 1)) pace.noteAnswer(batch, receipt);
+  };
+  send(0, 100);
+  answer(1, 0);
+  // The link carries 200 bytes in a millisecond, and is idle when the last append is sent.
+  send(100, 50_000);
+  send(400, 10_000);
+  answer(500, 350);
+  answer(600, 450);
+  const first = { size, startMs: 0, deadlineMs: 1000 } as AppendCall;
+  expect(pace.limitsFor(first, [], limits)?.batchBytesMax).toBeLessThan(51_000);
+});
+
 test("slow commits limit nothing, so a leader with thin links gets the backlog to hand over", () => {
   expect(offer({ backMs: 400 }).heldBack).toBe(0);
 });
