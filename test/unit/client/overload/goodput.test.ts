@@ -1,0 +1,45 @@
+/**
+ * Calls keep succeeding while clients offer several times what the cluster can serve, and all
+ * succeed again soon afterwards (ADR-0122). Real clients call real servers in simulated time.
+ */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+
+import { measure } from "./model/load.ts";
+import type { Phase, Scenario } from "./model/load.ts";
+
+const forFew: readonly Phase[] = [
+  { load: 0.5, seconds: 2 },
+  { load: 2, seconds: 4 },
+  { load: 5, seconds: 4 },
+  { load: 0.5, seconds: 6 },
+];
+/** Each of many clients makes few calls. So they take longer to open streams, and to adapt. */
+const forMany: readonly Phase[] = [
+  { load: 0.25, seconds: 16 },
+  { load: 2, seconds: 10 },
+  { load: 5, seconds: 3 },
+  { load: 0.25, seconds: 6 },
+];
+const kinds = ["update", "transaction", "last", "produce"] as const;
+const rows: readonly Omit<Scenario, "nodeCount" | "seed">[] = [
+  { kind: "update", clientCount: 1, unitMs: 3, phases: forFew },
+  { kind: "transaction", clientCount: 1, unitMs: 3, phases: forFew },
+  { kind: "last", clientCount: 1, unitMs: 5, phases: forFew },
+  { kind: "produce", clientCount: 1, unitMs: 5, isLarge: true, phases: forFew },
+  ...kinds.map((kind) => ({ kind, clientCount: 20, unitMs: 1, phases: forFew })),
+  ...kinds.map((kind) => ({ kind, clientCount: 200, unitMs: 0.5, phases: forMany })),
+];
+const seed = Number(process.env["PROGLOG_SEED"] ?? 1);
+
+// Most calls fail, and their stacks would be costly.
+const { stackTraceLimit } = Error;
+beforeAll(() => void (Error.stackTraceLimit = 0));
+afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
+
+describe.each([1, 3])("on %i nodes", (nodeCount) => {
+  test.each(rows)("$kind of $clientCount clients keeps half of the capacity", async (row) => {
+    const outcome = await measure({ ...row, nodeCount, seed });
+    expect(Math.min(...outcome.goodputs), JSON.stringify(outcome)).toBeGreaterThanOrEqual(0.5);
+    expect(outcome.recoveryMs).toBeLessThanOrEqual(5000);
+  });
+});
