@@ -192,21 +192,6 @@ test("projection.mjs and fill-database.mjs take each sale once", async () => {
   expect(Object.keys(JSON.parse(readFileSync(table, "utf8")))).toHaveLength(1200);
 });
 
-test("child-jobs.mjs reports an album once its children have ended in any way", async () => {
-  const photos = client.log("photos", { create: { keys: true } });
-  const resize = photos.queue("resize", { order: "none" });
-  await resize.set({ paused: true });
-  const program = new Program(`node docs/examples/child-jobs.mjs ${cluster.node(0).rpcAddr}`);
-  await client.log("albums", { create: true }).produceBatch(['["a.jpg", "b.txt", "c.jpg"]', "[]"]);
-  await until("the empty album", async () => program.lines[0]);
-  await until("the children", async () => photos.read(2));
-  await resize.cancel({ offsets: [2], state: "any" });
-  expect(program.lines).toEqual(['{"album":1,"failed":[]}']);
-  await resize.set({ paused: false });
-  const report = await until("the other album", async () => program.lines[1]);
-  expect(report).toBe('{"album":0,"failed":["b.txt","c.jpg"]}');
-});
-
 test("emmett-event-store.mjs refuses an append to another version of the stream", async () => {
   expect(await run("emmett-event-store.mjs", addresses(cluster))).toEqual([
     "the stream has version 2, not 1",
@@ -543,7 +528,7 @@ test("erasing-data.mjs erases a person, even if a backup brings the key back", a
 test("all programs are run, and a recipe or the index links to each", () => {
   // test/e2e/package/starter.test.ts runs the starter.
   const programs = filesUnder("docs/examples")
-    .filter((path) => !path.includes("/starter/"))
+    .filter((path) => !/\/(starter|workflows)\//.test(path))
     .map((path) => path.split("/").at(-1) ?? "");
   expect([...ran].sort()).toEqual(programs.sort());
   const pages = ["docs/README.md", ...filesUnder("docs/recipes")].map(read).join("\n");

@@ -16,6 +16,7 @@ import ts from "typescript";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { z } from "zod";
 
+import { StepFailed, Workflow } from "../../../docs/examples/workflows/durable.ts";
 import * as http from "../../../src/client/http.ts";
 import * as proglog from "../../../src/index.ts";
 import { filesUnder, read, root } from "../../repo/tidy/tree.ts";
@@ -95,6 +96,8 @@ describe("on one cluster", () => {
       PassThrough,
       pipeline,
       randomUUID,
+      StepFailed,
+      Workflow,
       console: { log, error: log },
       // A program that waits for a signal gets it at once.
       process: { once: (_signal: string, listener: () => void) => listener() },

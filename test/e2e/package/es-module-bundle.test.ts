@@ -24,6 +24,8 @@ test("an ES module that esbuild has bundled with Client appends and reads", asyn
   const outfile = join(cluster.directory, "program.mjs");
   const { warnings } = await build({
     stdin: { contents, resolveDir: root },
+    // The project's tsconfig.json maps "proglog" to the source, and users bundle the build.
+    tsconfigRaw: {},
     bundle: true,
     platform: "node",
     format: "esm",
