@@ -97,6 +97,16 @@ test("a key is erased after the log's name has been typed", async () => {
 
   await stage.send("POST", "logs/users/erasures", { key: "bob" });
   await stage.shows("#records tbody", /^3\s.*bob\s+key erased\s+2\s.*key erased$/s);
+
+  await append("users", ["acme/1", "acme/2"]);
+  await stage.open("logs/users?tab=removal");
+  await page.getByLabel("Key to erase").fill("acme/");
+  await page.getByLabel("Form of the key").selectOption("prefix");
+  await stage.press(stage.button("Erase the keys"));
+  await stage.shows("dialog", /every key that starts with "acme\/"/);
+  await page.getByLabel("Type users to confirm").fill("users");
+  await stage.press(page.locator("dialog [type=submit]"));
+  await stage.shows("#result", /^Started to erase 2 keys\./);
 });
 
 async function makePeople(log: string): Promise<void> {

@@ -1,8 +1,7 @@
 /**
- * `proglog erase` removes the records of a key from every member, and `proglog erasures` lists how
- * far the erasures of a log are.
+ * `proglog erase` removes the records of a key, or of every key with a prefix, from every member.
  *
- * Invariants: the erased key is exactly the one that was typed. The output never repeats it,
+ * Invariants: the erased key or prefix is exactly the one that was typed. The output never repeats it,
  * because scripts keep their output in logs.
  */
 import type { Argv } from "yargs";
@@ -13,74 +12,55 @@ import type { Calls } from "../../../client/core/calls.ts";
 import { partitionOf, topicOf } from "../../../common/api/log-description.ts";
 import type { LogDescription } from "../../../common/api/log-description.ts";
 import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
-import type { Erasure } from "../../../common/api/cleaning/removal.ts";
+import type { Erasure, ErasuresPage, PrefixErasure } from "../../../common/api/cleaning/removal.ts";
 import { sleep } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import type { SplitArguments } from "../../proglog-node/node-flags.ts";
 import type { ProglogCommand, Session } from "../command.ts";
 import { errorLineOf } from "../error-line.ts";
 import { exitCodes } from "../exit-codes.ts";
-import { isOn, logFlag, textOf } from "../flags.ts";
+import { isOn, logFlag, textFlag, textOf } from "../flags.ts";
 import { escapeLine } from "../queues/lines.ts";
-import { tableLines } from "../table.ts";
 
 /** Only a new state ends the leader's wait early, so this is how fresh `waitsFor` is. */
 const waitMs = 2000;
+const noRecordsText =
+  "The key has no records. It's matched exactly, even if it has a *. To erase every key that " +
+  "starts with some text, use --key-prefix.";
+const noKeysText = "Nothing was erased. A prefix is matched exactly, so it needs no * at its end.";
 /** With `nargs`, yargs doesn't take the key `true` or `false` for the value of such a flag. */
 const switchFlag = { boolean: true, nargs: 0 } as const;
 
 export const eraseCommand: ProglogCommand = {
   usage: "erase [key]",
   takesLog: true,
-  summary: "Remove all records of a key, permanently",
+  summary: "Remove all records of a key or a prefix, permanently",
   examples: [
     ["proglog erase ann --log users", "start the erasure"],
     ["proglog erase ann --log users --wait", "wait until the last copy is gone"],
+    ["proglog erase --key-prefix acme/ --log runs", "every key that starts with acme/"],
     ["proglog erase --log users -- -7", "a key that starts with a dash"],
   ],
   addFlags: (yargs: Argv) =>
     yargs
       .positional("key", { type: "string", describe: "The key, exactly as in the records" })
       .option("log", logFlag)
+      .option("key-prefix", { ...textFlag, describe: "Erase every key that starts with this" })
       .option("base64", { ...switchFlag, describe: "The key is bytes, written in base64" })
       .option("wait", { ...switchFlag, describe: "Show progress until the erasure is done" })
       .option("json", { ...switchFlag, describe: "Print the erasure as JSON" }),
   plan: (split) => {
-    const plan = { key: keyOf(split), waits: isOn(split, "wait"), isJson: isOn(split, "json") };
+    const keys = "key-prefix" in split ? prefixOf(split) : keyOf(split);
+    const plan = { keys, waits: isOn(split, "wait"), isJson: isOn(split, "json") };
     return async (session) => erase(plan, session);
   },
 };
 
-export const erasuresCommand: ProglogCommand = {
-  usage: "erasures",
-  takesLog: true,
-  summary: "List erasures, and what they wait for",
-  examples: [["proglog erasures --log users", "each erasure with its state, oldest first"]],
-  addFlags: (yargs: Argv) =>
-    yargs.option("log", logFlag).option("json", { boolean: true, describe: "Print JSON" }),
-  plan:
-    (split) =>
-    async ({ client, logName, timeoutMs, stopping: signal, output }) => {
-      const erasures = await client.log(logName).erasures({ timeoutMs, signal });
-      const lines = isOn(split, "json") ? [JSON.stringify(erasures)] : erasureLines(erasures);
-      for (const line of lines) await output.line(escapeLine(line));
-      return exitCodes.done;
-    },
-};
-
-function erasureLines(erasures: readonly Erasure[]): string[] {
-  const rows = erasures.map(({ offset, state, startedAt, waitsFor, unseenBy = ["-"] }) => {
-    return [String(offset), state, startedAt, waitsFor.join("; ") || "-", unseenBy.join(", ")];
-  });
-  const table = [["OFFSET", "STATE", "STARTED", "WAITS FOR", "UNSEEN BY"], ...rows];
-  const hasCursors = erasures.some(({ unseenBy }) => unseenBy !== undefined);
-  return tableLines(hasCursors ? table : table.map((row) => row.slice(0, -1)));
-}
-
 /** A wrong key would succeed too, and leave the right one's records. @throws UsageError */
 function keyOf(split: SplitArguments): string | Buffer {
   const key = textOf(split, "key");
-  if (key === undefined) throw new UsageError("erase needs a key. Put -- before one like -x.");
+  if (key === undefined)
+    throw new UsageError("erase needs a key or --key-prefix. Put -- before a key like -x.");
   if (isOn(split, "base64")) {
     const bytes = Buffer.from(key, "base64");
     if (bytes.toString("base64") === key) return bytes;
@@ -92,13 +72,24 @@ function keyOf(split: SplitArguments): string | Buffer {
   return key;
 }
 
+/** @throws UsageError */
+function prefixOf(split: SplitArguments): { readonly keyPrefix: string } {
+  const keyPrefix = textOf(split, "key-prefix") ?? "";
+  if (textOf(split, "key") !== undefined || isOn(split, "base64"))
+    throw new UsageError("--key-prefix can't be combined with a key or with --base64.");
+  if (keyPrefix === "")
+    throw new UsageError("--key-prefix can't be empty, because that would erase every key.");
+  if (keyPrefix.includes("\ufffd")) throw new UsageError("--key-prefix must be UTF-8.");
+  return { keyPrefix };
+}
+
 interface ErasePlan {
-  readonly key: string | Buffer;
+  readonly keys: string | Buffer | { readonly keyPrefix: string };
   readonly waits: boolean;
   readonly isJson: boolean;
 }
 
-async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promise<number> {
+async function erase({ keys, waits, isJson }: ErasePlan, session: Session): Promise<number> {
   const { client, logName, timeoutMs, stopping: signal, output, context } = session;
   // Loading the client's code at the start would slow down the help.
   const { calls } = (await import("../../../client/core/log-base.ts")).partsOf(client);
@@ -106,19 +97,44 @@ async function erase({ key, waits, isJson }: ErasePlan, session: Session): Promi
   const log = await calls.run(options, [], async (limits) =>
     calls.ask("findLog", { log: logName }, limits),
   );
-  let erasure = await client.log(logName).erase(key, options);
-  for (const note of notesOn(log)) context.complain(note);
-  const later = `To see its state, run proglog erasures --log ${logName}`;
-  try {
-    if (waits) erasure = await untilDone(erasure, { calls, log }, session);
-    else context.complain(later);
-  } catch (error) {
-    if (signal.aborted) context.complain(`The erasure ${erasure.offset} continues. ${later}`);
-    throw error;
+  const follow = async (started: Erasure, wait: typeof untilDone): Promise<Erasure> => {
+    for (const note of notesOn(log)) context.complain(note);
+    const later = `To see its state, run proglog erasures --log ${logName}`;
+    if (!waits) context.complain(later);
+    try {
+      return waits ? await wait(started, { calls, log }, session) : started;
+    } catch (error) {
+      if (signal.aborted) context.complain(`The erasure ${started.offset} continues. ${later}`);
+      throw error;
+    }
+  };
+  const lineOf = ({ offset, state }: Erasure): string =>
+    `erasure ${offset} in ${logName}: ${state}`;
+  const print = async (answer: Erasure | PrefixErasure, line: string): Promise<number> => {
+    for (const copies of answer.remains ?? [])
+      context.complain(escapeLine(`Not erased: ${copies}.`));
+    await output.line(isJson ? JSON.stringify(answer) : line);
+    return exitCodes.done;
+  };
+  if (typeof keys === "string" || Buffer.isBuffer(keys)) {
+    const started = await client.log(logName).erase(keys, options);
+    if (started.keys === 0) context.complain(noRecordsText);
+    const { remains } = started;
+    const erasure = {
+      ...started,
+      ...(await follow(started, untilDone)),
+      ...(remains && { remains }),
+    };
+    return print(erasure, lineOf(erasure) + (started.keys === 0 ? " (no records)" : ""));
   }
-  const { offset, state } = erasure;
-  await output.line(isJson ? JSON.stringify(erasure) : `erasure ${offset} in ${logName}: ${state}`);
-  return exitCodes.done;
+  const answer = await client.log(logName).erase(keys, options);
+  if (answer.erasure === undefined) {
+    context.complain(noKeysText);
+    return print(answer, `no keys in ${logName} have this prefix`);
+  }
+  const erasure = await follow(answer.erasure, untilAllDone);
+  const count = `${answer.keys} ${answer.keys === 1 ? "key" : "keys"}`;
+  return print({ ...answer, erasure }, `${count}, up to the ${lineOf(erasure)}`);
 }
 
 /** Says which partitions an erasure covers, and why it takes long. */
@@ -164,6 +180,22 @@ async function untilDone(started: Erasure, watched: Watched, session: Session): 
     }
   }
   return erasure;
+}
+
+/** Like `untilDone`, but also for the earlier erasures, which a damaged segment can hold up. */
+async function untilAllDone(last: Erasure, watched: Watched, session: Session): Promise<Erasure> {
+  const { calls, log } = watched;
+  const { timeoutMs, stopping: signal } = session;
+  const done = await untilDone(last, watched, session);
+  for (let from: number | null = 0; from !== null && from < last.offset;) {
+    const request = { log: log.name, logId: log.id, from };
+    const page: ErasuresPage = await calls.run({ timeoutMs, signal }, [], async (limits) =>
+      calls.ask("listErasures", request, limits),
+    );
+    const open = page.erasures.find((one) => one.state !== "done" && one.offset < last.offset);
+    from = open === undefined ? page.next : (await untilDone(open, watched, session)).offset + 1;
+  }
+  return done;
 }
 
 /** @throws ProglogError `not-found` if the cluster has forgotten the erasure. */

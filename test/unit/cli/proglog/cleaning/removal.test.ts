@@ -87,6 +87,11 @@ test.each([
   "erase ''",
   "erase \ufffd",
   "erase --base64 a",
+  "erase --key-prefix",
+  "erase --key-prefix ''",
+  "erase a --key-prefix b",
+  "erase --key-prefix a --key-prefix b",
+  "erase --base64 --key-prefix YQ==",
 ])("%s is wrong usage", async (line) => {
   expect((await run(line)).code).toBe(exitCodes.usage);
 });
@@ -100,14 +105,29 @@ test("a key is erased as it was typed, and the output doesn't repeat it", async 
   const keys: unknown[] = [];
   for await (const { key } of cluster.client().log("typed").consume()) keys.push(key);
   expect(keys).toEqual(["007", "-x", "true", "help", '"q"', "1e3", "ä", "null"]);
+  await run("produce --log typed --key secret a");
   expect(await run("erase secret --log typed")).toEqual({
     code: exitCodes.done,
-    printed: "erasure 8 in typed: pending\n",
+    printed: "erasure 9 in typed: pending\n",
     complaints: [
       "The tombstone contains the key, and stays for 1d (--tombstone-ms). The erasure isn't done before then.",
       "To see its state, run proglog erasures --log typed",
     ],
   });
+});
+
+test("erase says that a key has no records, and --key-prefix erases a tenant", async () => {
+  await run("logs create runs --keys --tombstone-ms 1s");
+  for (const key of ["007/a", "007/b", "7/a"]) await run(`produce --log runs --key ${key} v`);
+  const starred = await run("erase 007/* --log runs");
+  expect(starred.printed).toBe("erasure 3 in runs: pending (no records)\n");
+  expect(starred.complaints[0]).toMatch(/no records.*--key-prefix/);
+  expect((await run("erase --key-prefix x* --log runs")).printed).toMatch(/^no keys/);
+  expect((await run("erasures")).printed).toMatch(/^LOG +OFFSET[^]*^runs +3 /m);
+  expect((await run("erasures --json")).printed).toContain('{"log":"runs","offset":3,');
+  const { printed } = await run("erase --key-prefix 007 --log runs --wait");
+  expect(printed).toBe("3 keys, up to the erasure 5 in runs: done\n");
+  expect((await run("consume --log runs")).printed).toBe("v\n");
 });
 
 test("erase --wait ends when it is done, and its stub never becomes a record", async () => {
