@@ -16,7 +16,7 @@
 import { present } from "../../common/assert.ts";
 import type { Clock } from "../../common/clock.ts";
 import { ProglogError } from "../../common/errors.ts";
-import { eachKey, isHole, nextRecordPosition } from "../../common/record.ts";
+import { cutOut, eachKey, isHole, nextRecordPosition } from "../../common/record.ts";
 import type { RecordBatch } from "../../common/record.ts";
 import { Semaphore } from "../../common/semaphore.ts";
 import type { Logger } from "../../observability/logger.ts";
@@ -165,9 +165,10 @@ export class Eraser {
     }
     const startMs = this.#startOf(pending());
     // A tombstone that was tried and is still there waits for an earlier one.
-    const nextMs = open()
-      .filter(({ offset }) => !tried.has(offset))
-      .reduce((first, row) => Math.min(first, this.expiryOf(row)), startMs);
+    const nextMs = firstOfEachStep(open().filter(({ offset }) => !tried.has(offset))).reduce(
+      (first, row) => Math.min(first, this.expiryOf(row)),
+      startMs,
+    );
     return Math.max(0, nextMs - deadlines.nowMs());
   }
 
@@ -302,13 +303,15 @@ export class Eraser {
     };
     /** A bucket read takes long to fail, so skip the rest of an object after one failure. */
     let readableFrom = 0;
+    /** The tombstones of a prefix are adjacent, so one read serves many. */
+    let batch: RecordBatch | undefined;
     for (const offset of offsets) {
       if (offset < readableFrom) continue;
-      await budget.lane("background").take(5);
-      const isTrimmed = offset < logs.boundsOf(log).startOffset;
-      let batch: RecordBatch | undefined;
+      batch &&= cutOut(batch, offset, Infinity);
+      await budget.lane("background").take(batch === undefined ? 5 : 1);
       try {
-        [batch] = isTrimmed ? [] : await logs.at(log).read(offset, 1);
+        if (offset < logs.boundsOf(log).startOffset) batch = undefined;
+        else batch ??= (await logs.at(log).read(offset, 1))[0];
       } catch (error) {
         const { endOffset, isEvicted } = this.#skipSegment(pass, offset, error);
         if (isEvicted === true) readableFrom = endOffset;
@@ -336,17 +339,31 @@ export class Eraser {
     if (!keepsKeys(replica, log)) return [{ from: 0, to: end }];
     const index = await replica.keys.open(log);
     await index.reach(end);
+    const endAt = (offset: number): number =>
+      segmentWith(logs.stateOf(log).segments, offset)?.endOffset ?? 0;
     /** One matching record per segment, keyed by the segment's end offset. */
     const found = new Map<number, OffsetRange>();
+    /** Skips the segments that are rewritten anyway. It remembers each jump. */
+    const jumps = new Map<number, number>();
+    const pastFound = (start: number): number => {
+      let from = jumps.get(start) ?? start;
+      for (let next = endAt(from); next > from && found.has(next); next = endAt(from)) from = next;
+      jumps.set(start, from);
+      return from;
+    };
     for (const [rawKey, to] of rawKeys) {
-      for (let from = logs.boundsOf(log).startOffset; from < to;) {
+      await replica.budget.lane("background").take(1 / 4);
+      for (
+        let from = pastFound(logs.boundsOf(log).startOffset);
+        from < to;
+        from = pastFound(from)
+      ) {
         const offset = await index.firstFrom(rawKey, from);
         if (index.to < end || offset === undefined) {
           throw new ProglogError("unavailable", "The log's key index is still being built.");
         }
         if (offset >= to) break;
-        const { endOffset = 0 } = segmentWith(logs.stateOf(log).segments, offset) ?? {};
-        from = Math.max(offset + 1, endOffset);
+        from = Math.max(offset + 1, endAt(offset));
         found.set(from, { from: offset, to: offset + 1 });
       }
     }
@@ -360,7 +377,10 @@ export class Eraser {
     const { replica, deadlines } = this.#parts;
     const { log } = pass;
     const { tombstoneMs } = replica.state.cleaning.settingsOf(log);
-    const expired = open.filter((row) => this.expiryOf(row) <= deadlines.nowMs());
+    const due = firstOfEachStep(open).filter((row) => this.expiryOf(row) <= deadlines.nowMs());
+    const dueTimes = new Set(due.map(({ removed }) => removed?.atMs));
+    const expired = open.filter(({ removed }) => dueTimes.has(removed?.atMs));
+    if (expired.length === 0) return new Set();
     let offsets = expired.slice(0, erasuresMax).map(({ offset }) => offset);
     const tried = new Set(offsets);
     const staying = open.find(({ offset }) => !tried.has(offset))?.offset;
@@ -368,7 +388,7 @@ export class Eraser {
       offsets = await this.#removableDespite(pass, offsets, { from: staying, to: staying + 1 });
     for (let from = 0; ;) {
       const going = new Set(offsets);
-      const ranges = offsets.map((offset) => ({ from: offset, to: offset + 1 }));
+      const ranges = rangesWith(offsets);
       const judge = (offset: number): Verdict => (going.has(offset) ? "purge" : "keep");
       const failed = await this.#rewrite(pass, ranges, { settings: { tombstoneMs }, judge }, from);
       if (failed === undefined) break;
@@ -437,6 +457,22 @@ export class Eraser {
     faults.push(error);
     return segment;
   }
+}
+
+/** One of the erasures whose records were removed at each time. The others expire with it. */
+function firstOfEachStep(rows: readonly ErasureRow[]): ErasureRow[] {
+  return rows.filter(({ removed }, at) => removed && removed.atMs !== rows[at - 1]?.removed?.atMs);
+}
+
+/** Joins ascending offsets into ranges. */
+function rangesWith(offsets: readonly number[]): OffsetRange[] {
+  const ranges: { from: number; to: number }[] = [];
+  for (const offset of offsets) {
+    const last = ranges.at(-1);
+    if (last?.to === offset) last.to += 1;
+    else ranges.push({ from: offset, to: offset + 1 });
+  }
+  return ranges;
 }
 
 interface OffsetRange {

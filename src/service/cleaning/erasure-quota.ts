@@ -18,7 +18,7 @@ export function allowedCount(state: State, log: number, wantedCount: number): nu
   const { cleaning, logTable } = state;
   if (cleaning.unfinishedCount + wantedCount <= unfinishedMax) return wantedCount;
   const counts = new Map(
-    cleaning.erasedLogs().map((one) => [one, cleaning.unfinishedOf(one).length]),
+    cleaning.erasedLogs().map((one) => [one, cleaning.unfinishedCountOf(one)]),
   );
   const sum = (logs: Iterable<number>, countOf: (log: number) => number): number =>
     Array.from(logs, countOf).reduce((total, count) => total + count, 0);
@@ -42,7 +42,7 @@ function sourcesOf(state: State, log: number): number[] {
 /** The refusal of erasures beyond the quota. */
 export function quotaError({ cleaning, logTable }: State, log: number): ProglogError {
   const partitions = new Set([log, ...logTable.partitionsOf(logTable.firstPartitionOf(log))]);
-  const count = [...partitions].reduce((sum, one) => sum + cleaning.unfinishedOf(one).length, 0);
+  const count = [...partitions].reduce((sum, one) => sum + cleaning.unfinishedCountOf(one), 0);
   const detail = `The log has ${count} unfinished erasures, and can't accept more.`;
   return new ProglogError("overloaded", `${detail} Retry later.`);
 }

@@ -8,6 +8,7 @@
  * stand for all of them (erasure-states.ts).
  * Tested in `test/unit/service/cleaning/prefix-erasure.test.ts`.
  */
+import { present } from "../../common/assert.ts";
 import { ProglogError } from "../../common/errors.ts";
 import { eventLogsIn } from "../../state-machine/queues/events.ts";
 import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
@@ -33,6 +34,8 @@ export class PrefixErasure {
   /** The newest of their erasures in the first log, and in any log. */
   #newestInFirst: ErasureRow | undefined;
   #newest: { readonly row: ErasureRow; readonly rawKey: string } | undefined;
+  /** By the path of logs that has led to each. */
+  readonly #scans = new Map<string, KeyScan>();
   #first = 0;
   #startedCount = 0;
   readonly #releases: (() => void)[] = [];
@@ -53,7 +56,10 @@ export class PrefixErasure {
   }> {
     this.#first = first;
     try {
-      for (const log of [...others, first]) await this.#eraseIn(log, []);
+      for (const log of [...others, first]) {
+        await this.#eraseIn(log, []);
+        this.#scans.clear();
+      }
       const newest = this.#newest;
       if (newest !== undefined && newest.row.index > (this.#newestInFirst?.index ?? -1))
         await this.#start(first, newest.rawKey);
@@ -65,25 +71,35 @@ export class PrefixErasure {
 
   /** @param results Set if the erasure has come here through the logs of jobs in `path`. */
   async #eraseIn(log: number, path: readonly number[], results?: ResultLog): Promise<void> {
-    const call = this.#call;
-    const { state } = call.parts.replica;
+    const next = [...path, log];
+    const eraseResults = async (): Promise<void> => {
+      for (const further of this.#call.resultLogsOf(log, next))
+        await this.#eraseIn(further.log, next, further);
+    };
+    // The results come first, because an erasure waits only for earlier ones.
+    await eraseResults();
+    await this.#eraseFound(log, await this.#scanOf(next, results), results);
+    if (this.#call.parts.replica.state.queues.countOf(log) === 0) return;
+    // The jobs have ended now, but may have added successors or results first.
+    await this.#eraseFound(log, await this.#scanOf(next, results), results);
+    await eraseResults();
+  }
+
+  /** Scans the last log of a path up to its end. A second visit reads only the new records. */
+  async #scanOf(path: readonly number[], results: ResultLog | undefined): Promise<KeyScan> {
+    const log = present(path.at(-1), "a path has a log");
+    const known = this.#scans.get(path.join());
     const isOwn = (...record: Parameters<ResultLog["jobOf"]>): boolean =>
       results?.jobOf(...record) !== undefined;
-    const scan = call.scan(log, this.#match, results && { isOwn });
+    const scan = known ?? this.#call.scan(log, this.#match, results && { isOwn });
     await scan.readOn();
+    if (known !== undefined) return known;
+    this.#scans.set(path.join(), scan);
     await scan.readTrimmed();
-    const eventLogs = eventLogsIn(state, log);
+    const eventLogs = eventLogsIn(this.#call.parts.replica.state, log);
     for (const events of eventLogs) await this.#addEvents(scan, events, results);
     for (const held of [log, ...eventLogs]) this.#releases.push(this.#eraser.hold(held));
-    await this.#eraseFound(log, scan, results);
-    if (state.queues.countOf(log) > 0) {
-      // The jobs have ended now, but may have added successors first.
-      await scan.readOn();
-      await this.#eraseFound(log, scan, results);
-    }
-    const next = [...path, log];
-    for (const further of call.resultLogsOf(log, next))
-      await this.#eraseIn(further.log, next, further);
+    return scan;
   }
 
   /** Adds the keys of events that have outlived their jobs. A tombstone is copied to the events. */

@@ -138,7 +138,7 @@ export const limitTable: Readonly<Record<string, Row>> = {
     users() {
       const { cleaning } = replica.state;
       const logs = cleaning.erasedLogs().map((log) => ({ log }));
-      return byLog(replica, logs, ({ log }) => cleaning.unfinishedOf(log).length);
+      return byLog(replica, logs, ({ log }) => cleaning.unfinishedCountOf(log));
     },
     action:
       "See what they wait for with proglog erasures --log LOG. A lower tombstoneMs ends them " +

@@ -89,6 +89,8 @@ export class CleaningTable {
   onChange: ((log?: number) => void) | undefined;
   /** The number of erasures that aren't done, in all logs. */
   unfinishedCount = 0;
+  /** The same number by log. */
+  #counts = new Map<number, number>();
   readonly #parts: CleaningTableParts;
   readonly #compactions = new Map<number, Compaction>();
   /** All erasures, by log and then by ascending tombstone offset. */
@@ -115,8 +117,8 @@ export class CleaningTable {
   /** Counts the erasures again, after something has changed their states. */
   count(): void {
     this.#firsts.clear();
-    const counts = this.erasedLogs().map((log) => this.unfinishedOf(log).length);
-    this.unfinishedCount = counts.reduce((sum, count) => sum + count, 0);
+    this.#counts = new Map(this.erasedLogs().map((log) => [log, this.unfinishedOf(log).length]));
+    this.unfinishedCount = this.#counts.values().reduce((sum, count) => sum + count, 0);
   }
 
   get wipes(): Wipes {
@@ -169,6 +171,10 @@ export class CleaningTable {
     return [...this.erasuresOf(log).values()].filter((row) => this.stateOf(row) !== "done");
   }
 
+  unfinishedCountOf(log: number): number {
+    return this.#counts.get(log) ?? 0;
+  }
+
   /** The logs that have erasures, even if all of them are done. */
   erasedLogs(): number[] {
     return [...this.#erasures.keys()];
@@ -207,6 +213,7 @@ export class CleaningTable {
     this.#put({ log, offset, index: this.#parts.index(), atMs, ...known });
     this.#pending.get(log)?.set(known?.digest, offset);
     this.unfinishedCount += 1;
+    this.#counts.set(log, this.unfinishedCountOf(log) + 1);
     this.onChange?.(log);
   }
 
@@ -302,7 +309,8 @@ export class CleaningTable {
   dropLog(log: number): void {
     this.#compactions.delete(log);
     this.#pending.delete(log);
-    this.unfinishedCount -= this.unfinishedOf(log).length;
+    this.unfinishedCount -= this.unfinishedCountOf(log);
+    this.#counts.delete(log);
     this.#firsts.delete(log);
     if (this.#erasures.delete(log)) this.#captured = undefined;
     this.onChange?.(log);
