@@ -25,7 +25,12 @@ export interface Scene {
   readonly creations: { readonly name: string; readonly call: Call }[];
   readonly erasures: {
     /** Every call of `erase` is noted here. */
-    readonly calls: { readonly handle: Handle; readonly key: string; readonly call: Call }[];
+    readonly calls: {
+      readonly handle: Handle;
+      readonly key: string;
+      readonly isPrefix?: true;
+      readonly call: Call;
+    }[];
     /** Makes such a call. Only seeds with the feature `removal` have this. */
     erase?: (program: Program, handle: Handle, key: string) => Promise<void>;
   };

@@ -27,6 +27,22 @@ export const removalMutants: readonly Mutant[] = [
       model?.removal?.compactRate === 0 && options.segmentBytes === 4096,
   },
   {
+    name: "removal-by-prefix-trusts-an-old-tombstone",
+    rule: "R-L16",
+    why: "what a key has got since an earlier erasure stays, although its prefix is erased",
+    file: "src/service/cleaning/key-scan.ts",
+    find: "key[kind] > key.tombstone",
+    replace: "key[kind] >= 0 && key.tombstone < 0",
+  },
+  {
+    name: "removal-by-prefix-takes-other-keys",
+    rule: "R-L16",
+    why: "the erasure of one tenant takes the keys of others",
+    file: "src/service/cleaning/prefix-erasure.ts",
+    find: "this.#match = { keyPrefix };",
+    replace: "this.#match = { keyPrefix: keyPrefix.slice(0, 1) };",
+  },
+  {
     name: "removal-changes-the-time-of-survivors",
     rule: "R-L16",
     why: "reads by time, retention and delays go wrong",

@@ -1,13 +1,14 @@
 /** What findings, metrics, descriptions and the command say about a simulated bucket. */
 import { PassThrough } from "node:stream";
 
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 import type { NodeCore } from "../../../src/agent/node-core.ts";
 import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.ts";
 import { runProglog } from "../../../src/cli/proglog/command-line.ts";
 import { Metrics } from "../../../src/observability/metrics.ts";
 import { explainBucket } from "../../../src/service/bucket/findings.ts";
+import { SimulatedBucket } from "../../../src/testing/bucket/simulated-bucket.ts";
 import type { TestCluster, TestNode } from "../../../src/testing/index.ts";
 import { read } from "../../repo/tidy/tree.ts";
 import { startBucketCluster } from "../../support/bucket-cluster.ts";
@@ -239,4 +240,20 @@ test("a compacted log isn't called local if records have been offloaded", () => 
   const facts = { ...healthy, hasEvicted: true };
   const [finding] = explainBucket({ facts, limited }, { id: "a", name: "n1" }, true);
   expect(finding?.detail).toContain("only in the bucket");
+});
+
+test("if the store keeps versions, a finding and each erasure say so", async () => {
+  Object.defineProperty(SimulatedBucket.prototype, "keepsVersions", {
+    value: true,
+    configurable: true,
+  });
+  onTestFinished(() => void Reflect.deleteProperty(SimulatedBucket.prototype, "keepsVersions"));
+  const { cluster } = await start();
+  expect(await findingsOf(cluster)).toEqual(["info bucket-keeps-versions -"]);
+  const log = cluster.client().log("people", { create: { keys: true } });
+  const remains = [expect.stringContaining("old versions")];
+  expect([await log.erase("ann"), ...(await log.erasures())]).toMatchObject([
+    { remains },
+    { remains },
+  ]);
 });

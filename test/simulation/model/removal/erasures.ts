@@ -4,6 +4,7 @@
  * and no object in the bucket has any of it.
  */
 import type { Erasure } from "../../../../src/common/api/cleaning/removal.ts";
+import { resultHeader } from "../../../../src/common/api/queues/job-results.ts";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.ts";
 import type { SimulatedNode } from "../../../../src/testing/simulated/node.ts";
 import { mayActAt } from "../call.ts";
@@ -35,6 +36,7 @@ export class Erasures {
   }
 
   async erase(program: Program, handle: Handle, key: string): Promise<void> {
+    if (program.random.chance(0.25)) return this.#erasePrefix(program, handle, key);
     const what = `erasure of ${key} through ${String(handle)}`;
     const call = program.begin(what, handle.api.erase(key));
     this.#scene.erasures.calls.push({ handle, key, call });
@@ -50,6 +52,46 @@ export class Erasures {
     if (program.random.chance(0.7)) await this.list(program, handle);
   }
 
+  /** Each record with the prefix from before the call must be below a tombstone afterwards. */
+  async #erasePrefix(program: Program, handle: Handle, key: string): Promise<void> {
+    const { world, erasures } = this.#scene;
+    const keyPrefix = program.random.chance(0.3) ? key.slice(0, 2) : key;
+    const what = `erasure of ${keyPrefix}* through ${String(handle)}`;
+    const log = handle.likelyLog;
+    const call = program.begin(what, handle.api.erase({ keyPrefix }));
+    erasures.calls.push({ handle, key: keyPrefix, isPrefix: true, call });
+    await call.ended;
+    handle.checkError(call);
+    if (call.answer === undefined || log?.deletedAt !== Infinity) return;
+    world.count("keys erased by prefix", call.answer.value.keys);
+    const tombstones = new Map(this.#tombstones([log]).map((one) => [one.key, one.offset]));
+    const missed = log.records.find(
+      ({ key: own, offset, at, removed }) =>
+        own?.startsWith(keyPrefix) === true &&
+        at < call.beganAt &&
+        offset >= log.startOffset &&
+        !removed &&
+        offset > (tombstones.get(own) ?? -1),
+    );
+    if (missed !== undefined)
+      return world.violate("erasure", `the ${what} has missed the record at ${missed.offset}`);
+    if (program.random.chance(0.7)) await this.list(program, handle);
+  }
+
+  /** The names of the logs in which an erasure may continue, because they have had its results. */
+  #resultLogsOf(name: string): Set<string> {
+    const names = new Set<string>();
+    const add = (from: string): void => {
+      for (const queue of this.#scene.ledger.queues.all.values()) {
+        if (queue.log.name !== from) continue;
+        for (const { results } of queue.settings) if (results != null) names.add(results);
+      }
+    };
+    add(name);
+    for (const one of names) add(one);
+    return names;
+  }
+
   /** Asking also makes the leader hurry. */
   async list(program: Program, handle: Handle): Promise<void> {
     const { ledger, world } = this.#scene;
@@ -63,6 +105,8 @@ export class Erasures {
       const known = this.#progress.get(tombstone) ?? { state: "pending", at: tombstone.at };
       listed.delete(tombstone.offset);
       if (state !== undefined && isAfter(state, known.state)) this.#reach(tombstone, state);
+      // A queue that names another log of results brings along that log's earlier erasures.
+      else if (state !== undefined && this.#resultLogsOf(log.name).size > 0) continue;
       else if (state !== known.state && known.at < call.beganAt) {
         const what = `is ${state ?? "missing"}, but was ${known.state} at step ${known.at}`;
         world.violate("stale-read", `${nameOf(tombstone)} ${what}`);
@@ -180,15 +224,38 @@ export class Erasures {
     if (trace !== undefined) this.#scene.world.violate("erasure", trace);
     for (const tombstone of this.#tombstones()) {
       const { log, key, at } = tombstone;
-      const isAsked = this.#scene.erasures.calls.some(
-        (each) =>
-          each.key === key &&
-          (each.handle.mayUse(log) || log.name === eventLogOf(each.handle.name)) &&
-          mayActAt(each.call, at),
-      );
-      if (isAsked) continue;
-      this.#scene.world.violate("unasked", `no call explains ${nameOf(tombstone)} at step ${at}`);
+      const handles = this.#scene.erasures.calls
+        .filter((each) => (each.isPrefix ? key?.startsWith(each.key) : each.key === key))
+        .filter(({ call }) => mayActAt(call, at))
+        .map(({ handle }) => handle);
+      if (handles.some((one) => one.mayUse(log) || log.name === eventLogOf(one.name))) continue;
+      const names = handles.flatMap(({ name }) => [...this.#resultLogsOf(name)]);
+      if (names.includes(log.name)) this.#judgeResults(tombstone, handles);
+      else if (!names.some((name) => log.name === eventLogOf(name)))
+        this.#scene.world.violate("unasked", `no call explains ${nameOf(tombstone)} at step ${at}`);
     }
+  }
+
+  /** In a log of results, an erasure takes only results, apart from records that race with it. */
+  #judgeResults(tombstone: TrueRecord, handles: readonly Handle[]): void {
+    const { world, erasures } = this.#scene;
+    const { log, key, offset, at } = tombstone;
+    world.count("results erased");
+    const calls = erasures.calls.filter((one) => handles.includes(one.handle));
+    const beganAt = Math.min(
+      ...calls.filter(({ call }) => mayActAt(call, at)).map(({ call }) => call.beganAt),
+    );
+    const earlier = log.records.slice(log.startOffset, offset).filter((one) => one.key === key);
+    const other = earlier
+      .slice(earlier.findLastIndex(({ kind }) => kind === "erasure") + 1)
+      .find(
+        (one) =>
+          one.at < beganAt &&
+          (one.removed?.at ?? Infinity) > at &&
+          !one.bytes.includes(resultHeader),
+      );
+    if (other !== undefined)
+      world.violate("unasked", `${nameOf(tombstone)} takes ${other.offset}, which isn't a result`);
   }
 
   #tombstones(logs = [...this.#scene.ledger.logs.values()]): TrueRecord[] {

@@ -193,6 +193,24 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(names).toEqual([undefined, ["at-3"], ["at-3", "at-4"]]);
   });
 
+  test("erases by prefix, and says how many keys there are", async () => {
+    const { log } = await logWith("aab", {});
+    await log.produce("x", { key: "ab" });
+    const erasure = { offset: 5, state: "pending" };
+    expect(await log.erase({ keyPrefix: "a" })).toMatchObject({ keys: 2, erasure });
+    expect(await log.erase({ keyPrefix: "c", timeoutMs: 5000 })).toEqual({ keys: 0 });
+    const answers = [await log.erase("a"), await log.erase("b"), await log.erase("c")];
+    expect(answers.map(({ keys }) => keys)).toEqual([0, 1, 0]);
+  });
+
+  test("names a cursor whose typed consumer has skipped an erasure", async () => {
+    const { log, typed } = await logWith("a", {});
+    await log.erase("b");
+    for await (const record of typed.consume({ cursor: "search" })) await record.commit();
+    expect(await log.cursor("search")).toMatchObject({ lag: 0 });
+    expect(await log.erasures()).toMatchObject([{ unseenBy: ["search"] }]);
+  });
+
   test("sets local limits, and describes the local part only of a log that has some", async () => {
     const { name } = await logWith("a", {});
     const plain = await client().createLog(name, {});
@@ -207,6 +225,11 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     const { name, log } = await logWith("a", {});
     const calls: (() => Promise<unknown>)[] = [
       ...[undefined, null, 7, "\ud800", ["a"]].map((key) => async () => log.erase(key as never)),
+      ...["", undefined, null, 7, "\ud800"].map(
+        (keyPrefix) => async () => log.erase({ keyPrefix } as never),
+      ),
+      async () => log.erase({} as never),
+      async () => log.erase({ keyPrefix: "a", key: "a" } as never),
       async () => log.erase("a", { wait: true } as never),
       async () => log.compact({ onProgress: 1 as never }),
       async () => log.compact({ timeoutMs: 0 }),

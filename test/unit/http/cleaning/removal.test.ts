@@ -113,9 +113,15 @@ describe.each(["follower", "gateway"])("through a %s", (server) => {
     for (const wrong of [{ key, encoding: "base64" }, { key: key.repeat(5000) }, { key: 7 }, {}]) {
       problems.push(await expectProblem(await erase(wrong), 400, "invalid-request"));
     }
+    for (const wrong of [{ keyPrefix: "" }, { keyPrefix: key, key }, { keyPrefix: null }]) {
+      problems.push(await expectProblem(await erase(wrong), 400, "invalid-request"));
+    }
     await send("leader", `POST ${path}/data`, { key, message: "secret" });
     const started = await erase({ key: btoa(key), encoding: "base64" });
     expect([started.status, await started.json()]).toMatchObject([202, { offset: 1 }]);
+    await send("leader", `POST ${path}/data`, { key: `${key}/1`, message: "secret" });
+    const byPrefix = await jsonOf(await erase({ keyPrefix: `${key}/` }));
+    expect(byPrefix).toMatchObject({ keys: 1, erasure: { offset: 3 } });
     await until("the erasure to be done", async () => {
       const page = await send(server, `GET ${path}/erasures?from=1&limit=1&waitMs=1000`);
       return (await page.text()).includes('"state":"done"') || undefined;

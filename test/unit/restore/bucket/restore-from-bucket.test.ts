@@ -439,6 +439,19 @@ describe("later erasures", () => {
     expect(await texts()).toEqual(["cy 8", "cy 9", "cy 10", "cy 11"]);
   });
 
+  test("of a prefix are repeated for each key", async () => {
+    const source = await startSource({ keys: true });
+    let untilMs = 0;
+    for (const key of ["acme/1", "bob", "acme/2"]) untilMs = await source.fill(1, key);
+    await source.client.log("orders").erase({ keyPrefix: "acme/" });
+    await source.mark();
+
+    const { cluster, texts, restored } = await source.revive({ untilMs });
+    expect(restored.erasures).toMatchObject({ repeatedCount: 2 });
+    await cluster.until(async () => (await texts()).length === 1, { timeoutMs: 600_000 });
+    expect(await texts()).toEqual(["bob 1"]);
+  });
+
   test("are counted if a gap has taken their keys", async () => {
     const source = await startSource({ keys: true, tombstoneMs: 1000 });
     const untilMs = await source.fill(2, "ada");
