@@ -73,9 +73,6 @@ afterAll(async () => {
   await cluster?.close();
 });
 
-const logOf = (topic: string, partition: number): string =>
-  partition === 0 ? topic : `${topic}~${partition}`;
-
 /** Creates a topic with 120 records in each partition. */
 async function makeTopic(topic: string, numPartitions: number): Promise<void> {
   const admin = kafka.admin();
@@ -85,7 +82,7 @@ async function makeTopic(topic: string, numPartitions: number): Promise<void> {
   await admin.disconnect();
   for (let partition = 0; partition < numPartitions; partition += 1) {
     const messages = Array.from({ length: 120 }, (_, at) => `click ${partition}.${at}`);
-    await stage.send("POST", `logs/${logOf(topic, partition)}/data`, { messages });
+    await stage.send("POST", `logs/${topic}~${partition}/data`, { messages });
   }
 }
 
