@@ -106,7 +106,7 @@ class Trimmer {
     if (typeof before === "number") return trim.startOffset === before;
     if (before === "latest") return isPast(log, trim.startOffset, { before, call });
     return log.records
-      .slice(0, trim.startOffset)
+      .slice(log.trims[log.trims.indexOf(trim) - 1]?.startOffset, trim.startOffset)
       .every(({ timestampMs, removed }) => removed !== undefined || timestampMs < before.getTime());
   }
 

@@ -5,10 +5,11 @@
  * gets a new ticket, and would otherwise delete the records that were appended meanwhile.
  */
 import type { Trim, TrimPoint } from "../../../common/api/cleaning/trim.ts";
+import { ProglogError } from "../../../common/errors.ts";
 import { timeForms, timeMsOf } from "../../../common/time-values.ts";
 import type { Time } from "../../../common/time-values.ts";
 import type { CallOptions } from "../calls.ts";
-import { beforeChange, invalid } from "../errors.ts";
+import { beforeChange, hasCode, invalid } from "../errors.ts";
 import type { LogLookup } from "../log-lookup.ts";
 import type { Deadline } from "../retries.ts";
 
@@ -41,9 +42,22 @@ export async function trimLog(
       throw invalid("Option force must be true or false.");
     const place = await beforeChange(log.place(limits));
     const before = point === "latest" ? await beforeChange(findEnd(limits)) : point;
-    return log.calls.ask("trimLog", { ...place, before, force }, limits);
+    return log.calls.ask("trimLog", { ...place, before, force }, limits).catch(explainUnknownCall);
   };
   return log.change(options, ["force"], trim);
+}
+
+/** A node or a gateway of 0.13.0 only says that it has no such call. */
+function explainUnknownCall(cause: unknown): never {
+  if (!hasCode(cause, "not-found")) throw cause;
+  const detail =
+    "A node or a gateway runs a release that is too old for trim(), or a proxy blocks the call. " +
+    "Upgrade all of them first.";
+  throw new ProglogError("unsafe-change", detail, {
+    retryable: false,
+    outcome: cause.outcome ?? "not_applied",
+    cause,
+  });
 }
 
 function pointOf(given: unknown): TrimPoint {
