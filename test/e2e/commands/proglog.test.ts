@@ -272,7 +272,7 @@ test("a cursor is moved by consume, and listed, set and deleted", async () => {
   const remove = ["cursors", "delete", "billing", "--log", "orders"];
   expect((await run(0, remove)).out).toBe("deleted billing\n");
   expect((await run(1, remove)).err).toContain("(unknown-cursor)");
-  await run(0, ["logs", "delete", "orders"]);
+  await run(0, ["logs", "delete", "orders", "--force"]);
 });
 
 test("one exclusive consumer is active, and the next one goes on when it is stopped", async () => {
