@@ -26,7 +26,7 @@ export const restRights: Decisions = {
     listWaitingJobs putCursor putLog putQueue putSchedule releaseCursor removeMember resetGroup
     retryDeadJobs runDelayedJobs settleJobs showCursor showJob showQueue showRights showTopic
     takeJobs takeTicket transferLeader appendAtomic appendSeries showKeyedJob listFinishedJobs
-    checkJobOptions findJobResult showJobHistory runSchedule listKeys shareCursor
+    checkJobOptions findJobResult showJobHistory runSchedule listKeys shareCursor listUnfinishedJobs
     trimLog rewindQueue listBlockedJobs dropBlockedJobs`,
 };
 
