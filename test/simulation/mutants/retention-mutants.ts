@@ -78,6 +78,7 @@ export const retentionMutants: readonly Mutant[] = [
     file: "src/service/cleaning/trims.ts",
     find: "Math.min(ownEnd, notedEnd);",
     replace: "ownEnd;",
+    needs: ({ badDay }) => badDay !== undefined,
     also: [
       {
         file: "src/client/core/cleaning/trim.ts",
