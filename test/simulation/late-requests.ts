@@ -11,6 +11,7 @@ const settingCalls = new Set([
   "changeCursor",
   "putSchedule",
   "deleteSchedule",
+  "trimLog",
   // An HTTP request is named after its method.
   "PUT",
   "DELETE",

@@ -199,6 +199,7 @@ function messageOf(method: Method): Buffer {
     },
     ProduceBatch: batch,
     ReadKey: { key: secret },
+    TrimLog: { beforeOffset: 0n },
   };
   return method.requestSerialize({
     ...blank,
