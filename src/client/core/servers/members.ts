@@ -296,7 +296,8 @@ export class Members extends Servers {
   override prepare(limits: Deadline, need: Need): Promise<void> | undefined {
     if (need === "lastLeader" && this.#isReady(this.#leader)) return super.prepare(limits, need);
     if (need === "anyone" ? this.#members.length > 0 : this.#knowsTarget(need === "news")) {
-      if (need === "anyone" && this.isStale) void this.refresh();
+      // If every read asked all nodes until one answers, a late answer would add to an overload.
+      if (need === "anyone" && this.isStale) this.refreshAt(this.#oneOf(this.addresses()));
       return super.prepare(limits, need);
     }
     const learning = this.learn(limits).catch(() => false);
@@ -468,7 +469,7 @@ export class Members extends Servers {
     return this.#refreshing;
   }
 
-  /** Like `refresh()` in the background, but asks only one node, which is serving this client. */
+  /** Like `refresh()` in the background, but asks only one node, even if that is silent. */
   refreshAt(address: string): void {
     this.#refreshedMs = this.clock.now();
     void this.#ask(undefined, [address]);

@@ -7,10 +7,17 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { measure } from "./model/load.ts";
 import type { Phase, Scenario } from "./model/load.ts";
 
+/** A single client gets its answers in waves, so a shorter overload would be measured by chance. */
+const forOne: readonly Phase[] = [
+  { load: 0.5, seconds: 2 },
+  { load: 2, seconds: 5 },
+  { load: 5, seconds: 7 },
+  { load: 0.5, seconds: 6 },
+];
 const forFew: readonly Phase[] = [
   { load: 0.5, seconds: 2 },
   { load: 2, seconds: 4 },
-  { load: 5, seconds: 4 },
+  { load: 5, seconds: 3 },
   { load: 0.5, seconds: 6 },
 ];
 /** Each of many clients makes few calls. So they take longer to open streams, and to adapt. */
@@ -22,10 +29,10 @@ const forMany: readonly Phase[] = [
 ];
 const kinds = ["update", "transaction", "last", "produce"] as const;
 const rows: readonly Omit<Scenario, "nodeCount" | "seed">[] = [
-  { kind: "update", clientCount: 1, unitMs: 3, phases: forFew },
-  { kind: "transaction", clientCount: 1, unitMs: 3, phases: forFew },
-  { kind: "last", clientCount: 1, unitMs: 5, phases: forFew },
-  { kind: "produce", clientCount: 1, unitMs: 5, isLarge: true, phases: forFew },
+  { kind: "update", clientCount: 1, unitMs: 3, phases: forOne },
+  { kind: "transaction", clientCount: 1, unitMs: 3, phases: forOne },
+  { kind: "last", clientCount: 1, unitMs: 5, phases: forOne },
+  { kind: "produce", clientCount: 1, unitMs: 5, isLarge: true, phases: forOne },
   ...kinds.map((kind) => ({ kind, clientCount: 20, unitMs: 1, phases: forFew })),
   ...kinds.map((kind) => ({ kind, clientCount: 200, unitMs: 0.5, phases: forMany })),
 ];
@@ -36,8 +43,8 @@ const { stackTraceLimit } = Error;
 beforeAll(() => void (Error.stackTraceLimit = 0));
 afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
 
-describe.each([1, 3])("on %i nodes", (nodeCount) => {
-  test.each(rows)("$kind of $clientCount clients keeps half of the capacity", async (row) => {
+describe.each([1, 3])("in a cluster of %i", (nodeCount) => {
+  test.each(rows)("$kind from $clientCount client(s) keeps half the capacity", async (row) => {
     const outcome = await measure({ ...row, nodeCount, seed });
     expect(Math.min(...outcome.goodputs), JSON.stringify(outcome)).toBeGreaterThanOrEqual(0.5);
     expect(outcome.recoveryMs).toBeLessThanOrEqual(5000);

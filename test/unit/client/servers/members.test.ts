@@ -422,3 +422,16 @@ test("the only address of a larger cluster is probed, unless it says that it's b
   servers.health.noteBusy("proxy:1");
   expect(servers.witnessesFor("proxy:1")).toEqual([]);
 });
+
+test("reads renew an old list of members at one node, even if that is slow to answer", async () => {
+  let nowMs = 0;
+  const list = statusOf([{ ...member, isLeader: true }]);
+  const ask = vi.fn(async () => (nowMs === 0 ? list : new Promise<never>(() => undefined)));
+  const clock = { ...systemClock, now: () => nowMs };
+  const servers = serversOf({}, { seeds: ["a:1", "b:1", "c:1"], clock, ask });
+  await servers.refresh();
+  ask.mockClear();
+  const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
+  for (nowMs = 5000; nowMs < 9000; nowMs += 1000) await servers.prepare(limits, "anyone");
+  expect(ask).toHaveBeenCalledOnce();
+});
