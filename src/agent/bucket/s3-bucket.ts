@@ -149,7 +149,7 @@ export class S3Bucket implements Bucket {
     this.#client = new S3Client(configOf(parts));
   }
 
-  /** A version id alone doesn't prove that deleted objects stay, so a deletion has the last word. */
+  /** A version id doesn't prove that deleted objects stay, so a deletion has the last word. */
   get keepsVersions(): boolean {
     return this.#hasDeleteMarkers ?? this.#hasVersionIds;
   }

@@ -5,7 +5,8 @@
  * somebody else. A tombstone removes all records of its key.
  *
  * Invariant: a key that has any other record there is left alone, and the erasure says so.
- * Tested in `test/unit/service/cleaning/erased-results.test.ts`.
+ * Tested in `test/unit/service/cleaning/erased-results.test.ts`: "leaves a key that has other
+ * records there, and says so".
  */
 import type { Replica } from "../../replica/replica.ts";
 import { eventLogsIn } from "../../state-machine/queues/events.ts";

@@ -3,6 +3,8 @@
  *
  * Invariant: the last tombstone is in the first log, so that its erasure can stand for all of them
  * (erasure-states.ts).
+ * Tested in `test/unit/service/cleaning/erased-results.test.ts`: "is done only when the results are
+ * gone, and the results of those".
  */
 import { isUtf8 } from "node:buffer";
 

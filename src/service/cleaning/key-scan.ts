@@ -5,6 +5,8 @@
  * are tombstones or results.
  *
  * Invariant: a key that is found at all is known with every record that the scan has passed.
+ * Tested in `test/unit/service/cleaning/prefix-erasure.test.ts`: "a repeat erases only what is
+ * left, and a late copy of a request erases nothing".
  */
 import type { KeyMatch } from "../../common/api/keys/keys.ts";
 import { matcherOf } from "../../common/api/keys/record-match.ts";

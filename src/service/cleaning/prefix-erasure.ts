@@ -6,7 +6,9 @@
  * Invariants: every record with the prefix from before the call, and whatever its jobs have added,
  * is below a tombstone of its key. The last tombstone is in the first log, so that its erasure can
  * stand for all of them (erasure-states.ts).
- * Tested in `test/unit/service/cleaning/prefix-erasure.test.ts`.
+ * Tested in `test/unit/service/cleaning/prefix-erasure.test.ts`: "ends the jobs of its keys, and
+ * the successors that they add meanwhile" and "covers a topic's partitions, and its last erasure
+ * stands for all".
  */
 import { present } from "../../common/assert.ts";
 import { ProglogError } from "../../common/errors.ts";
@@ -136,11 +138,15 @@ export class PrefixErasure {
         else if (results !== undefined) this.#call.leaveResultsIn(results);
       }
     }
-    await this.#startAll(log, due);
+    const { to } = scan;
+    await this.#startAll(log, due, results && scan);
     if (scan.isCut) throw this.#tooMany();
-    if (!hasOthers) await queues.endErasedJobs(log, this.#match, scan.to);
+    const erased = due.filter(([, key]) => !has(key, "other"));
+    if (results !== undefined && erased.length < due.length) this.#call.leaveResultsIn(results);
+    if (!hasOthers && erased.length === due.length)
+      await queues.endErasedJobs(log, this.#match, to);
     else if (replica.state.queues.countOf(log) > 0) {
-      for (const [rawKey, { tombstone }] of due)
+      for (const [rawKey, { tombstone }] of erased)
         await queues.endErasedJobs(log, Buffer.from(rawKey, "latin1"), tombstone);
     }
   }
@@ -154,7 +160,12 @@ export class PrefixErasure {
     }
   }
 
-  async #startAll(log: number, due: readonly [string, FoundKey][]): Promise<void> {
+  /** @param results The scan of a log of results, where a key may get other records meanwhile. */
+  async #startAll(
+    log: number,
+    due: readonly [string, FoundKey][],
+    results?: KeyScan,
+  ): Promise<void> {
     const { state, budget } = this.#call.parts.replica;
     for (let from = 0; from < due.length;) {
       let bytes = 0;
@@ -162,10 +173,11 @@ export class PrefixErasure {
         .slice(from, from + batch.countMax)
         .filter(([rawKey]) => (bytes += rawKey.length) <= batch.bytesMax);
       await budget.lane("searches").take(wanted.length * work.tombstone);
+      await results?.readOn();
       const some = wanted.slice(0, allowedCount(state, log, wanted.length));
       if (some.length === 0) throw this.#tooMany();
       const start = async ([rawKey, key]: [string, FoundKey]): Promise<void> => {
-        key.tombstone = (await this.#start(log, rawKey)).offset;
+        if (!has(key, "other")) key.tombstone = (await this.#start(log, rawKey)).offset;
       };
       await Promise.all(some.map(start));
       from += some.length;

@@ -1,8 +1,8 @@
 /**
  * `proglog erase` removes the records of a key, or of every key with a prefix, from every member.
  *
- * Invariants: the erased key or prefix is exactly the one that was typed. The output never repeats it,
- * because scripts keep their output in logs.
+ * Invariants: the erased key or prefix is exactly the one that was typed. The output never
+ * repeats it, because scripts keep their output in logs.
  */
 import type { Argv } from "yargs";
 

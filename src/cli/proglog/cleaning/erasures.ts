@@ -1,4 +1,7 @@
-/** `proglog erasures` lists how far the erasures are, in one log or in all. It never has a key. */
+/**
+ * `proglog erasures` lists how far the erasures are, in one log or in all.
+ * The output never has a key, because scripts keep their output in logs.
+ */
 import type { Argv } from "yargs";
 
 import type { Erasure } from "../../../common/api/cleaning/removal.ts";

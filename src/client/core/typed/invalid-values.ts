@@ -6,7 +6,6 @@
  * `onErased` has ended without an error.
  */
 import type { ProglogError } from "../../../common/errors.ts";
-import type { CursorLoop } from "../cursors/cursor-loop.ts";
 import { messageIn } from "../error-context.ts";
 import { hasCode, invalid } from "../errors.ts";
 import { isErasureMarker } from "../keys/markers.ts";
@@ -48,7 +47,7 @@ export interface TypedConsumeOptions<Item> extends InvalidOptions<Item> {
 }
 
 /** The cursor of a consumer, if it has one. */
-type SkippingCursor = Pick<CursorLoop, "skipErasure"> | undefined;
+type SkippingCursor = { skipErasure(offset: number): void } | undefined;
 
 /** Notes that a consumer without `onErased` passes the tombstone at an offset. */
 export function skipErasure(log: LogLookup, loop: SkippingCursor, offset: number): void {
