@@ -73,7 +73,10 @@ export class Raise {
   #noteEntry({ name, life }: SimulatedNode, entry: Entry): void {
     const world = this.#world;
     world.note(name, "raise", `to ${entry.format}, entry ${entry.index} of term ${entry.term}`);
-    const old = world.nodes.find((node) => !this.#isUpgraded(node));
+    // An old node that hasn't joined yet is refused until it's upgraded.
+    const { voters = [], learners = [] } = life?.core.replica.status().configuration ?? {};
+    const members = new Set([...voters, ...learners].map((member) => member.name));
+    const old = world.nodes.find((node) => members.has(node.name) && !this.#isUpgraded(node));
     if (entry.format > formatVersionMin && old !== undefined)
       world.fail("I16", `${name}: proposes format ${entry.format} before ${old.name} is upgraded`);
     const isAgain = this.#entries.some(({ format }) => format === entry.format);
