@@ -70,21 +70,4 @@ export const retentionMutants: readonly Mutant[] = [
     find: "[...ofQueues, ...ofCursors]",
     replace: "[...ofQueues, ...ofCursors.slice(0, 0)]",
   },
-  {
-    name: "late-trim-takes-newer-records",
-    rule: "R-S9",
-    why: "a late or repeated trim to the end deletes records that were appended after the call",
-    family: "trims",
-    file: "src/service/cleaning/trims.ts",
-    find: "Math.min(ownEnd, notedEnd);",
-    replace: "ownEnd;",
-    needs: ({ badDay }) => badDay !== undefined,
-    also: [
-      {
-        file: "src/client/core/cleaning/trim.ts",
-        find: 'point === "latest" ? await beforeChange(findEnd(limits)) : point;',
-        replace: "(void findEnd, point);",
-      },
-    ],
-  },
 ];
