@@ -27,12 +27,12 @@ export const removalMutants: readonly Mutant[] = [
       model?.removal?.compactRate === 0 && options.segmentBytes === 4096,
   },
   {
-    name: "removal-by-prefix-trusts-an-old-tombstone",
+    name: "removal-by-prefix-misses-a-key",
     rule: "R-L16",
-    why: "what a key has got since an earlier erasure stays, although its prefix is erased",
-    file: "src/service/cleaning/key-scan.ts",
-    find: "key[kind] > key.tombstone",
-    replace: "key[kind] >= 0 && key.tombstone < 0",
+    why: "a key's records stay, although the erasure of its prefix has succeeded",
+    file: "src/service/cleaning/prefix-erasure.ts",
+    find: "some.map(start)",
+    replace: "some.slice(1).map(start)",
   },
   {
     name: "removal-by-prefix-takes-other-keys",

@@ -2,7 +2,7 @@
 import type { LogSettings } from "../../../../src/common/api/log-description.ts";
 import { SeededRandom } from "../../../../src/testing/seeded-random.ts";
 import type { Plan } from "../../plan.ts";
-import { withQueues } from "../queues/plan.ts";
+import { withJobOptions, withQueues } from "../queues/plan.ts";
 
 export interface RemovalPlan {
   /** Share of the changes of a log that turn compaction on. Most others turn it off. */
@@ -20,7 +20,10 @@ export interface RemovalPlan {
 export function withRemoval(given: Plan, needsQueues = false): Plan {
   const random = new SeededRandom(given.seed, "removal");
   const hasQueues = random.chance(0.25) || needsQueues;
-  const plan = hasQueues ? withQueues(given) : given;
+  const plain = hasQueues ? withQueues(given) : given;
+  // These jobs have results, which an erasure covers.
+  const hasResults = new SeededRandom(given.seed, "erased results").chance(0.3);
+  const plan = hasQueues && hasResults ? withJobOptions(plain) : plain;
   if (plan.model === undefined) return plan;
   const anyDelays = (): LogSettings => ({
     compactAfterMs: random.pick([0, 0, 0, 300]),
