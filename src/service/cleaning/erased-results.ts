@@ -27,8 +27,10 @@ export function resultLogsOf(state: State, log: number): number[] {
 
 /** The logs whose queues store their results in a log. */
 export function sourcesOfResults({ queues, logTable }: State, results: number): number[] {
-  const name = logTable.nameOf(results);
-  const writers = queues.all().filter(({ settings }) => settings.results === name);
+  // A topic's first partition has two names.
+  const isIt = (name: unknown): boolean =>
+    typeof name === "string" && logTable.find(name) === results;
+  const writers = queues.all().filter(({ settings }) => isIt(settings.results));
   return [...new Set(writers.map(({ log }) => log))];
 }
 
@@ -51,20 +53,23 @@ export class ResultLog {
     return this.#state.logTable.firstPartitionOf(log) === this.#topic;
   }
 
-  /** If a record is the result of one of the topic's jobs with this key, returns its offset. */
-  jobOf(rawKey: string, records: Buffer, position: number): number | undefined {
+  /**
+   * If a record is the result of one of the topic's jobs with this key, returns its offset. It's
+   * `unknown` if the queue was deleted, because nothing says which log that queue had.
+   */
+  jobOf(rawKey: string, records: Buffer, position: number): number | "unknown" | undefined {
     const name = jobNameAt(records, position);
     const [, id, offset] = /^(\d+)\/(\d+)$/.exec(name) ?? [];
     // A job without a key lends its name to its result.
     if (id === undefined || name === rawKey) return undefined;
-    // A queue that was deleted can't say which log it had.
     const queue = this.#state.queues.get(Number(id));
-    return (queue ? this.#isOwn(queue.log) : !this.isShared) ? Number(offset) : undefined;
+    if (queue === undefined) return "unknown";
+    return this.#isOwn(queue.log) ? Number(offset) : undefined;
   }
 }
 
 /** What an erasure's `remains` says about results that it has left alone. */
 export function resultsLeftIn({ logTable }: State, results: number): string {
   const name = logTable.nameOf(results) ?? "";
-  return `results in the log ${name} whose key has other records there too (erase it there)`;
+  return `results in the log ${name} whose key may have other records too (erase it there)`;
 }

@@ -55,11 +55,10 @@ async function eraseResults(call: ErasureCall, target: Target, before?: number):
   if (!isUtf8(key)) return false;
   let hasErased = false;
   for (const results of call.resultLogsOf(log, path)) {
-    const { firstJob, isMixed } = await resultsOf(call, results, key);
-    if (isMixed && firstJob < Infinity) call.leaveResultsIn(results);
+    const { firstJob, hasOwn, isMixed } = await resultsOf(call, results, key);
+    if (isMixed && hasOwn) call.leaveResultsIn(results);
     // Results that retention has deleted may still be in files, or in the copies of consumers.
-    const isDue =
-      before === undefined ? !results.isShared || firstJob < Infinity : firstJob < before;
+    const isDue = before === undefined ? !results.isShared || hasOwn : hasOwn && firstJob < before;
     if (isMixed || !isDue) continue;
     await eraseIn(call, { log: results.log, key, path });
     hasErased = true;
@@ -72,17 +71,18 @@ async function resultsOf(
   call: ErasureCall,
   results: ResultLog,
   key: Buffer,
-): Promise<{ firstJob: number; isMixed: boolean }> {
+): Promise<{ firstJob: number; hasOwn: boolean; isMixed: boolean }> {
   let firstJob = Infinity;
-  const isOwn = (rawKey: string, records: Buffer, position: number): boolean => {
+  const isOwn = (rawKey: string, records: Buffer, position: number): boolean | "unknown" => {
     const job = results.jobOf(rawKey, records, position);
+    if (job === "unknown") return job;
     firstJob = Math.min(firstJob, job ?? Infinity);
     return job !== undefined;
   };
   const scan = call.scan(results.log, { key: key.toString() }, { isOwn });
   await scan.readOn();
   const [found] = scan.found.values();
-  return { firstJob: has(found, "own") ? firstJob : Infinity, isMixed: has(found, "other") };
+  return { firstJob, hasOwn: has(found, "own"), isMixed: has(found, "other") };
 }
 
 /**

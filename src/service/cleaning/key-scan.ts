@@ -29,8 +29,11 @@ export interface KeyScanParts {
   readonly replica: Replica;
   readonly log: number;
   readonly match: KeyMatch;
-  /** Says whether the erasure is meant for a record. By default, it's meant for all. */
-  readonly isOwn?: (rawKey: string, records: Buffer, position: number) => boolean;
+  /**
+   * Says whether the erasure is meant for a record. By default, it's meant for all. A record for
+   * which that is unknown counts as both kinds.
+   */
+  readonly isOwn?: (rawKey: string, records: Buffer, position: number) => boolean | "unknown";
   /** Aborts when the term ends. */
   readonly signal: AbortSignal;
 }
@@ -115,9 +118,14 @@ export class KeyScan {
       eachKey(records, (rawKey, ordinal, position) => {
         const key = this.#isWanted(rawKey) ? this.#entryOf(rawKey) : undefined;
         if (key === undefined) return;
-        const isTombstone = erasures.has(offset + ordinal);
-        const kind = isTombstone ? "tombstone" : isOwn(rawKey, records, position) ? "own" : "other";
-        key[kind] = Math.max(key[kind], offset + ordinal);
+        const at = offset + ordinal;
+        if (erasures.has(at)) {
+          key.tombstone = Math.max(key.tombstone, at);
+          return;
+        }
+        const isMeant = isOwn(rawKey, records, position);
+        if (isMeant !== false) key.own = Math.max(key.own, at);
+        if (isMeant !== true) key.other = Math.max(key.other, at);
       });
     }
   }

@@ -27,6 +27,13 @@ const batch = { countMax: 500, bytesMax: 256 * 1024 };
 /** The cost of proposing a tombstone, and of checking a key, in the units of `WorkBudget`. */
 const work = { tombstone: 2, key: 1 / 16 };
 
+/** How an erasure has come to a log of results. */
+interface Source {
+  readonly results: ResultLog;
+  /** False for a key that it has left alone on the way. The results of that key stay too. */
+  readonly covers: (rawKey: string) => boolean;
+}
+
 export class PrefixErasure {
   readonly #call: ErasureCall;
   readonly #eraser: Pick<Eraser, "hold">;
@@ -65,25 +72,41 @@ export class PrefixErasure {
       const newest = this.#newest;
       if (newest !== undefined && newest.row.index > (this.#newestInFirst?.index ?? -1))
         await this.#start(first, newest.rawKey);
+      if (this.#startedCount === 0) await this.#wantWipe();
       return { keys: this.#keys.size, row: this.#newestInFirst };
     } finally {
       for (const release of this.#releases) release();
     }
   }
 
-  /** @param results Set if the erasure has come here through the logs of jobs in `path`. */
-  async #eraseIn(log: number, path: readonly number[], results?: ResultLog): Promise<void> {
+  /** Records that were trimmed or compacted have no key to find, but may be in the Raft log. */
+  async #wantWipe(): Promise<void> {
+    const change = { type: "removed", log: this.#first, offsets: [] } as const;
+    await this.#call.parts.replica.change("cleaning", change, Infinity);
+  }
+
+  /** @param source Set if the erasure has come here through the logs of jobs in `path`. */
+  async #eraseIn(log: number, path: readonly number[], source?: Source): Promise<void> {
     const next = [...path, log];
+    const { found } = await this.#scanOf(next, source?.results);
+    const covers = (rawKey: string): boolean => {
+      if (source === undefined) return true;
+      const key = found.get(rawKey);
+      // In a shared log, the records that are gone may have been anybody's.
+      const isOwn =
+        !source.results.isShared || (key !== undefined && Math.max(key.own, key.tombstone) >= 0);
+      return isOwn && !has(key, "other") && source.covers(rawKey);
+    };
     const eraseResults = async (): Promise<void> => {
-      for (const further of this.#call.resultLogsOf(log, next))
-        await this.#eraseIn(further.log, next, further);
+      for (const results of this.#call.resultLogsOf(log, next))
+        await this.#eraseIn(results.log, next, { results, covers });
     };
     // The results come first, because an erasure waits only for earlier ones.
     await eraseResults();
-    await this.#eraseFound(log, await this.#scanOf(next, results), results);
+    await this.#eraseFound(log, await this.#scanOf(next, source?.results), source);
     if (this.#call.parts.replica.state.queues.countOf(log) === 0) return;
     // The jobs have ended now, but may have added successors or results first.
-    await this.#eraseFound(log, await this.#scanOf(next, results), results);
+    await this.#eraseFound(log, await this.#scanOf(next, source?.results), source);
     await eraseResults();
   }
 
@@ -91,8 +114,10 @@ export class PrefixErasure {
   async #scanOf(path: readonly number[], results: ResultLog | undefined): Promise<KeyScan> {
     const log = present(path.at(-1), "a path has a log");
     const known = this.#scans.get(path.join());
-    const isOwn = (...record: Parameters<ResultLog["jobOf"]>): boolean =>
-      results?.jobOf(...record) !== undefined;
+    const isOwn = (...record: Parameters<ResultLog["jobOf"]>): boolean | "unknown" => {
+      const job = results?.jobOf(...record);
+      return job === "unknown" ? job : job !== undefined;
+    };
     const scan = known ?? this.#call.scan(log, this.#match, results && { isOwn });
     await scan.readOn();
     if (known !== undefined) return known;
@@ -125,13 +150,16 @@ export class PrefixErasure {
   }
 
   /** Appends the tombstones that are missing, and ends the jobs below them. */
-  async #eraseFound(log: number, scan: KeyScan, results: ResultLog | undefined): Promise<void> {
+  async #eraseFound(log: number, scan: KeyScan, source: Source | undefined): Promise<void> {
     const { replica, queues } = this.#call.parts;
+    const results = source?.results;
     const due: [string, FoundKey][] = [];
     let hasOthers = false;
     for await (const some of this.#inTurns(scan)) {
       for (const [rawKey, key] of some) {
-        hasOthers ||= has(key, "other");
+        const isCovered = source?.covers(rawKey) !== false;
+        hasOthers ||= !isCovered || has(key, "other");
+        if (!isCovered) continue;
         if (!has(key, "own"))
           this.#note(replica.state.cleaning.erasuresOf(log).get(key.tombstone), rawKey);
         else if (!has(key, "other")) due.push([rawKey, key]);

@@ -78,6 +78,37 @@ describe.each(["key", "prefix"])("by %s", (kind) => {
     expect(await world.textsOf("files", "acme-corp/order")).toEqual(["secret of orders"]);
   });
 
+  test("leaves the results of a deleted queue, which may be another log's", async () => {
+    const world = await startQueues();
+    await world.finish(world.work("users", "files"), "other");
+    await world.finish(world.work("orders", "files"));
+    await world.call("deleteQueue", { log: "orders", name: "q" });
+    const answer = await erase(world);
+    expect(await world.textsOf("files")).toEqual(["secret of orders"]);
+    expect(answer.remains).toEqual([expect.stringContaining("results in the log files")]);
+  });
+
+  test("leaves what further queues have made of other records", async () => {
+    const world = await startQueues();
+    const [own, other] = [world.work("users", "files"), world.work("orders", "files")];
+    world.work("files", "thumbnails");
+    world.work("thumbnails", "icons");
+    const [expired, order] = ["acme-corp/expired", "acme-corp/order"];
+    const hasIcon = async (wanted: string) => (await world.textsOf("icons", wanted)).length > 0;
+    await world.finish(other, expired);
+    await world.cluster.until(async () => hasIcon(expired));
+    await world.logOf("files").trim("latest");
+    await world.finish(own);
+    await world.finish(other, order);
+    await world.cluster.until(async () => (await hasIcon(order)) && hasIcon(key));
+    await erase(world);
+    for (const one of [expired, order]) await world.logOf("users").erase(one);
+    for (const log of ["thumbnails", "icons"]) {
+      const texts = await Promise.all([key, expired, order].map((one) => world.textsOf(log, one)));
+      expect(texts.map(({ length }) => length)).toEqual([0, 1, 1]);
+    }
+  });
+
   test("ends in queues that form a circle", async () => {
     const world = await startQueues();
     await world.logOf("files").queue("q").set({ results: "users" });
@@ -100,4 +131,12 @@ test("a prefix covers the events that have outlived their jobs", async () => {
   await world.cluster.until(() => world.core().replica.logs.bytesOf(world.id) === 0);
   expect((await world.logOf("users").erase({ keyPrefix: "acme-corp/" })).keys).toBe(1);
   expect(await world.textsOf("events")).toEqual([]);
+});
+
+test("a log of results is shared, whichever of its names the other queue uses", async () => {
+  const world = await startQueues();
+  await world.finish(world.work("users", "files"));
+  await world.logOf("orders").queue("q").set({ results: "files~0" });
+  const { remains } = await world.logOf("users").erase(key);
+  expect(remains).toEqual([expect.stringContaining("results in the log files")]);
 });

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { wholeContentOf } from "../../../../src/common/api/whole-record.ts";
 import { encodeRecords } from "../../../../src/common/record.ts";
 import { allowedCount, unfinishedMax } from "../../../../src/service/cleaning/erasure-quota.ts";
-import { start } from "./world.ts";
+import { hourMs, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 const keyPrefix = "acme-corp/";
@@ -52,6 +52,16 @@ test("finds the keys of trimmed records that are still in a file", async () => {
   await world.run(world.cluster.client().log("users").trim(2));
   expect((await world.call("erasePrefix", request)).keys).toBe(2);
   await world.untilErased();
+  expect(await world.filesWith(keyPrefix)).toEqual([]);
+});
+
+test("wipes the copies of records that the log has deleted, although it finds no key", async () => {
+  const world = await start(settings);
+  await world.add(...keysOf(2));
+  await world.call("trimLog", { log: "users", before: "latest" });
+  await world.cluster.until(() => world.core().replica.logs.bytesOf(world.id) === 0);
+  expect(await world.call("erasePrefix", request)).toEqual({ keys: 0 });
+  await world.cluster.skip(hourMs);
   expect(await world.filesWith(keyPrefix)).toEqual([]);
 });
 
@@ -155,7 +165,7 @@ test("the quota counts an erasure once, even if it continues in events and resul
     };
     const logTable = {
       sourceOf: (one: number) => (one === events ? jobs : undefined),
-      nameOf: String,
+      find: Number,
       firstPartitionOf: Number,
       partitionsOf: (one: number) => [one],
     };
