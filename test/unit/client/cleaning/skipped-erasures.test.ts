@@ -45,4 +45,10 @@ test("unseenBy names them in every kind of consumer, until the cursor is set bac
   await people.setCursor("plain", 0, { reset: true });
   await read({ cursor: "plain", onErased });
   expect(await unseen()).toEqual([names.filter((name) => name !== "plain"), undefined]);
+
+  // A later skip doesn't make the cursor forget the first one.
+  await people.erase("dan");
+  await people.produce(3, { key: "eve" });
+  await read({ cursor: "validating" });
+  expect((await unseen())[0]).toContain("validating");
 });

@@ -109,6 +109,34 @@ describe.each(["key", "prefix"])("by %s", (kind) => {
     }
   });
 
+  test("leaves the result of a job without a key, whose name looks like the key", async () => {
+    const world = await startQueues();
+    const queue = world.work("users", "files");
+    const { record } = await queue.result((await queue.add("job")).offset, { waitMs: 5000 });
+    const name = record?.key ?? "";
+    const users = world.logOf("users");
+    await (kind === "key" ? users.erase(name) : users.erase({ keyPrefix: name.slice(0, -1) }));
+    expect(await world.textsOf("files", name)).toEqual(["secret of users"]);
+  });
+
+  test("leaves the jobs that other results have become, and their events", async () => {
+    const world = await startQueues();
+    const [own, other] = [world.work("users", "files"), world.work("orders", "files")];
+    const [expired, order] = ["acme-corp/expired", "acme-corp/order"];
+    await world.cluster.client().createLog("events", settings);
+    const next = world.logOf("files").queue("next", { events: "events" });
+    const worker = next.work(() => undefined);
+    await world.finish(other, expired);
+    await world.cluster.until(async () => (await world.textsOf("events", expired)).length > 0);
+    await worker.close();
+    await world.logOf("files").trim("latest");
+    await world.finish(own);
+    await world.finish(other, order);
+    await erase(world);
+    expect(await Array.fromAsync(next.jobs())).toMatchObject([{ key: order }]);
+    expect(await world.textsOf("events", expired)).toHaveLength(1);
+  });
+
   test("ends in queues that form a circle", async () => {
     const world = await startQueues();
     await world.logOf("files").queue("q").set({ results: "users" });
@@ -139,4 +167,21 @@ test("a log of results is shared, whichever of its names the other queue uses", 
   await world.logOf("orders").queue("q").set({ results: "files~0" });
   const { remains } = await world.logOf("users").erase(key);
   expect(remains).toEqual([expect.stringContaining("results in the log files")]);
+});
+
+test("the result of a job that was added after the tombstone stays", async () => {
+  const world = await startQueues();
+  const queue = world.work("users", "files");
+  await world.finish(queue);
+  const { queues } = world.core();
+  const end = queues.endErasedJobs.bind(queues);
+  queues.endErasedJobs = async (log, ...rest) => {
+    if (log === world.id) {
+      queues.endErasedJobs = end;
+      await world.finish(queue);
+    }
+    return end(log, ...rest);
+  };
+  await world.logOf("users").erase(key);
+  expect(await world.textsOf("files")).toEqual(["secret of users"]);
 });
