@@ -7,7 +7,7 @@
  */
 import { connect } from "node:net";
 
-import type { KnownCluster } from "../client/core/cluster-rules.ts";
+import type { KnownCluster } from "../client/core/servers/cluster-rules.ts";
 import { Channels } from "../client/grpc/channel.ts";
 import type { LeaderHint } from "../common/errors.ts";
 import { BusySignal } from "../common/busy-signal.ts";

@@ -38,8 +38,9 @@ export type {
 } from "./core/apply/spec.ts";
 export type { CompactOptions, ErasePrefixOptions } from "./core/cleaning/removal.ts";
 export type { TrimOptions } from "./core/cleaning/trim.ts";
-export type { ClusterAdmin, ServerInfo } from "./core/cluster-admin.ts";
-export type { AcceptDamageOptions } from "./core/damage.ts";
+export type { ClusterAdmin } from "./core/client/cluster-admin.ts";
+export type { ServerInfo } from "./core/servers/servers.ts";
+export type { AcceptDamageOptions } from "./core/client/damage.ts";
 export type {
   KeyHistoryOptions,
   KeyHistoryPage,
@@ -55,13 +56,14 @@ export type {
   KeyUpdateOptions,
   LastOffset,
 } from "./core/keys/key-stream.ts";
-export type { IfUnchanged, KeyOptions } from "./core/keys/options.ts";
+export type { IfUnchanged, KeyOptions } from "./core/options/key-options.ts";
 export type { Table, TableOptions } from "./core/keys/table.ts";
-export type { ListCursorsOptions } from "./core/log-base.ts";
-export type { JsonOptions, SchemaOptions } from "./core/logs.ts";
+export type { ListCursorsOptions } from "./core/logs/log-base.ts";
+export type { JsonOptions, SchemaOptions } from "./core/logs/logs.ts";
 export type { FinishedJob, FinishedOptions, ParkedJob } from "./core/queues/job-lists.ts";
 export type { AddedJob } from "./core/queues/job-producer.ts";
-export type { AnyJob, Job, RunningJob } from "./core/queues/job.ts";
+export type { Job, RunningJob } from "./core/queues/job.ts";
+export type { AnyJob } from "./core/options/append-options.ts";
 export type { AddOptions, NewJob } from "./core/queues/new-jobs.ts";
 export type {
   CancelFilter,
@@ -76,5 +78,5 @@ export type { ScheduleOptions, ScheduleValue } from "./core/queues/schedules.ts"
 export type { QueueWorker, RunningWorker, WorkOptions } from "./core/queues/worker.ts";
 export type { AtomicPart } from "./core/transactions/atomic/parts.ts";
 export type { Transaction, TransactionWriteOptions } from "./core/transactions/transaction.ts";
-export type { TypedInput, WithData } from "./core/typed/typed-log.ts";
+export type { TypedInput, WithData } from "./core/logs/typed-log.ts";
 export type { StandardSchema } from "./core/typed/validate.ts";

@@ -10,9 +10,9 @@
  * later vote, the gateway starts over with a new object. Apart from votes, at most one status
  * request per address is in flight.
  */
-import type { KnownCluster } from "../client/core/cluster-rules.ts";
+import type { KnownCluster } from "../client/core/servers/cluster-rules.ts";
 import type { ClientChannels } from "../client/grpc/node-calls.ts";
-import type { ServerInfo } from "../client/core/cluster-admin.ts";
+import type { ServerInfo } from "../client/core/servers/servers.ts";
 import { Members } from "../client/core/servers/members.ts";
 import { linkedAbort } from "../common/abort.ts";
 import { sleep } from "../common/clock.ts";

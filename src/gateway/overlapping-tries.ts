@@ -5,8 +5,8 @@
  *
  * Invariants: each try may last until the read's deadline. No try outlives the read.
  */
-import { withRetries } from "../client/core/retries.ts";
-import type { Deadline, RetryParts, Try } from "../client/core/retries.ts";
+import { withRetries } from "../client/core/servers/retries.ts";
+import type { Deadline, RetryParts, Try } from "../client/core/servers/retries.ts";
 import type { CallLimits } from "../client/grpc/node-calls.ts";
 import { linkedAbort } from "../common/abort.ts";
 import type { Clock, Timer } from "../common/clock.ts";

@@ -6,8 +6,8 @@
  */
 import { RangeReader } from "../client/core/consumers/range-reader.ts";
 import type { RelayRules } from "../client/core/consumers/range-reader.ts";
-import type { Range } from "../client/core/log-base.ts";
-import type { Deadline } from "../client/core/retries.ts";
+import type { Range } from "../client/core/consumers/range.ts";
+import type { Deadline } from "../client/core/servers/retries.ts";
 import { LogReads } from "../client/grpc/consume/log-reads.ts";
 import type { Ask, ReadParts } from "../client/grpc/consume/log-reads.ts";
 import type { ProglogError } from "../common/errors.ts";

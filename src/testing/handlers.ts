@@ -12,7 +12,7 @@
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { isPromise } from "node:util/types";
 
-import { outsideTransactions } from "../client/core/transactions/stray-writes.ts";
+import { outsideTransactions } from "../client/core/calls/stray-writes.ts";
 import { watchMessages } from "./thread-messages.ts";
 
 interface Handler {

@@ -6,7 +6,7 @@
  * errors as in production. The only addition: virtual time moves while a call is awaited.
  */
 import { InternalClient } from "../client/client.ts";
-import { ProcessKeepAlive } from "../client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../client/core/support/process-keep-alive.ts";
 import type { RecordLoop } from "../client/grpc/client-log.ts";
 import type { ClientOptions } from "../client/grpc/options.ts";
 import type { SeededRandom } from "./seeded-random.ts";

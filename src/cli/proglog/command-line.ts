@@ -14,7 +14,7 @@ import {
   foreignClusterWarning,
   movedWarning,
   waitWarning,
-} from "../../client/core/cluster-rules.ts";
+} from "../../client/core/servers/cluster-rules.ts";
 import { withState } from "../../common/traceparent.ts";
 import type { SplitArguments } from "../proglog-node/node-flags.ts";
 import {

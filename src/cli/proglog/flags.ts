@@ -8,7 +8,7 @@ import type { Argv } from "yargs";
 
 import { formatDuration, parseDuration } from "../../common/text/duration.ts";
 import { UsageError } from "../../common/usage-error.ts";
-import { isToken } from "../../client/core/token.ts";
+import { isToken } from "../../client/core/servers/token.ts";
 import type { SecretOptions } from "../../client/grpc/secrets.ts";
 import { formatValue } from "../../common/format-value.ts";
 import { isAddress } from "../../wire/addresses.ts";

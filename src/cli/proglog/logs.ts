@@ -13,7 +13,7 @@ import type { SettingName } from "../../common/api/log-settings.ts";
 import { lessSafeSettings, settingsText } from "../../common/api/safer-settings.ts";
 import { UsageError } from "../../common/usage-error.ts";
 import type { Client } from "../../client/client.ts";
-import type { CallOptions as AdminOptions } from "../../client/core/calls.ts";
+import type { CallOptions as AdminOptions } from "../../client/core/calls/calls.ts";
 import { listedName, topicOf } from "../../common/api/log-description.ts";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.ts";
 import { ProglogError } from "../../common/errors.ts";
@@ -281,7 +281,7 @@ interface Changed {
 async function create(name: string, given: LogSettings, session: Session): Promise<Changed> {
   const { client, timeoutMs, stopping: signal } = session;
   // Loading the client's code at the start would slow down the help.
-  const { calls } = (await import("../../client/core/log-base.ts")).partsOf(client);
+  const { calls } = (await import("../../client/core/logs/log-base.ts")).partsOf(client);
   const { logDifference } = await import("../../client/core/apply/differences.ts");
   const settings = pickSettings(given);
   const { log, isNew } = await calls.run({ timeoutMs, signal }, [], async (limits) =>

@@ -1,19 +1,19 @@
 /**
- * Connects one log of an HTTP client to its requests. core/log.ts has the methods that programs
- * call.
+ * Connects one log of an HTTP client to its requests. core/logs/log.ts has the methods that
+ * programs call.
  */
 import { unlessThrown } from "../../common/callbacks.ts";
-import type { Workload } from "../core/appends/workload.ts";
+import type { Workload } from "../core/writes/workload.ts";
 import { RangeReader } from "../core/consumers/range-reader.ts";
 import type { CursorLoop } from "../core/cursors/cursor-loop.ts";
 import type { KeyStream } from "../core/keys/key-stream.ts";
-import type { Range } from "../core/log-base.ts";
-import type { LogLookup } from "../core/log-lookup.ts";
-import { Log } from "../core/log.ts";
-import type { LogWire } from "../core/log.ts";
+import type { Range } from "../core/consumers/range.ts";
+import type { LogLookup } from "../core/calls/log-lookup.ts";
+import { Log } from "../core/logs/log.ts";
+import type { LogWire } from "../core/logs/log.ts";
 import type { RecordInput } from "../core/options/record-input.ts";
-import type { SharedBuffer } from "../core/shared-buffer.ts";
-import type { TypedView } from "../core/typed/typed-log.ts";
+import type { SharedBuffer } from "../core/appends/shared-buffer.ts";
+import type { TypedView } from "../core/logs/typed-log.ts";
 import { producerOf } from "./appends.ts";
 import type * as appends from "./appends.ts";
 import { logPath } from "./bindings.ts";

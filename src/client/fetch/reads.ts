@@ -15,10 +15,10 @@ import type {
   ReadSource,
   StreamFailure,
 } from "../core/consumers/read-source.ts";
-import type { Range } from "../core/log-base.ts";
-import type { LogLookup } from "../core/log-lookup.ts";
+import type { Range } from "../core/consumers/range.ts";
+import type { LogLookup } from "../core/calls/log-lookup.ts";
 import type { Consistency, Start } from "../core/options/read-options.ts";
-import type { Deadline } from "../core/retries.ts";
+import type { Deadline } from "../core/servers/retries.ts";
 import { kindOf } from "../core/servers/request-limit.ts";
 import { askAny } from "../core/servers/route.ts";
 import type { Servers } from "../core/servers/servers.ts";

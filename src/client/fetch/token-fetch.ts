@@ -2,7 +2,7 @@
  * Adds a client's token to its requests. A server refuses a token before it does anything, so a
  * refused request can be sent again with a new one.
  */
-import type { RefusalCode, TokenSource } from "../core/token.ts";
+import type { RefusalCode, TokenSource } from "../core/servers/token.ts";
 
 const refusals: Readonly<Partial<Record<number, RefusalCode>>> = {
   401: "unauthenticated",

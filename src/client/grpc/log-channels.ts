@@ -2,7 +2,7 @@
  * Wraps a client's channels so that reads go to one named log. Readers use them like those for the
  * default log. A producer names the log in each of its batches.
  */
-import type { LogLookup } from "../core/log-lookup.ts";
+import type { LogLookup } from "../core/calls/log-lookup.ts";
 import type { RecordCalls, WhichLog } from "./node-calls.ts";
 
 /** Finds the calls to a node by its address. */

@@ -12,7 +12,7 @@ import type { RpcCallOptions } from "../../wire/call-options.ts";
 import type { BatchRequest, BatchResponse, Multiplexed } from "../../wire/log-codec.ts";
 import type { ConnectionParts } from "../../wire/node-connection.ts";
 import type { Consistency } from "../core/options/read-options.ts";
-import type { TokenSource } from "../core/token.ts";
+import type { TokenSource } from "../core/servers/token.ts";
 
 /** How long a call may take, and a signal that ends it earlier. */
 export interface CallLimits extends Pick<RpcCallOptions, "onSent"> {

@@ -11,8 +11,8 @@ import { ProglogError } from "../../common/errors.ts";
 import { fromServiceError, isRefusal } from "../../wire/call-errors.ts";
 import { describedError } from "../../wire/described-error.ts";
 import type { ConnectionParts } from "../../wire/node-connection.ts";
-import { lateToken } from "../core/token.ts";
-import type { TokenSource } from "../core/token.ts";
+import { lateToken } from "../core/servers/token.ts";
+import type { TokenSource } from "../core/servers/token.ts";
 import { Channels } from "./channel.ts";
 import type { CallLimits, NodeCalls, StreamCall } from "./node-calls.ts";
 

@@ -6,7 +6,7 @@ import type { Clock } from "../../common/clock.ts";
 import { ProglogError } from "../../common/errors.ts";
 import type { Secrets } from "../../wire/credentials.ts";
 import { TlsFiles } from "../../wire/tls/tls-files.ts";
-import { checkToken, TokenSource } from "../core/token.ts";
+import { checkToken, TokenSource } from "../core/servers/token.ts";
 
 /** What a program shows to the nodes, and how it recognizes them (docs/operate/security.md). */
 export interface SecretOptions {

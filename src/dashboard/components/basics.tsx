@@ -5,7 +5,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 
-import { webClock } from "../../client/core/web-system.ts";
+import { webClock } from "../../client/core/support/web-system.ts";
 import { address, linkTo } from "../data/address.ts";
 import type { Parameters } from "../data/address.ts";
 import type { Tone } from "../data/cluster-health.ts";

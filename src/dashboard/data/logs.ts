@@ -4,7 +4,7 @@
  * Requests for records carry the log's id. So if the log is deleted and another one gets its name,
  * the page never mixes their records.
  */
-import { webClock } from "../../client/core/web-system.ts";
+import { webClock } from "../../client/core/support/web-system.ts";
 import type { CursorDescription, LogDescription } from "../../common/api/log-description.ts";
 import { mayHaveHoles, startOfLast } from "../../common/api/record-count.ts";
 import type { Offsets } from "../../common/api/record-count.ts";

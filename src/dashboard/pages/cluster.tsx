@@ -4,7 +4,7 @@
  */
 import type { VNode } from "preact";
 
-import { webClock } from "../../client/core/web-system.ts";
+import { webClock } from "../../client/core/support/web-system.ts";
 import type { ClusterStatus, MemberStatus } from "../../common/api/cluster-status.ts";
 import { memberLabel } from "../../common/api/member-label.ts";
 import { Card, Chip, Facts, Heading } from "../components/basics.tsx";

@@ -5,7 +5,7 @@
 import type { VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 
-import { webClock } from "../../client/core/web-system.ts";
+import { webClock } from "../../client/core/support/web-system.ts";
 import { partitionOf } from "../../common/api/log-description.ts";
 import type { LogDescription } from "../../common/api/log-description.ts";
 import { withRound } from "../components/actions.tsx";

@@ -5,7 +5,7 @@
  */
 import type { VNode } from "preact";
 
-import { webClock } from "../../client/core/web-system.ts";
+import { webClock } from "../../client/core/support/web-system.ts";
 import type { LogDescription } from "../../common/api/log-description.ts";
 import type { QueueStatus } from "../../common/api/queues/queues.ts";
 import { Action, Refusal, useRefusal } from "../components/actions.tsx";

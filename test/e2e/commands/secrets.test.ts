@@ -10,7 +10,7 @@ import { nodeOptions } from "../../../src/agent/options/options.ts";
 import { runCommandLine } from "../../../src/cli/command-line.ts";
 import type { ProcessContext } from "../../../src/cli/process-context.ts";
 import { ChildNode } from "../../../src/cli/proglog-node/child-node.ts";
-import { silent } from "../../../src/client/core/errors.ts";
+import { silent } from "../../../src/client/core/support/errors.ts";
 import { asError } from "../../../src/client/fetch/errors.ts";
 import { HttpClient } from "../../../src/client/http.ts";
 import { formatValue } from "../../../src/common/format-value.ts";

@@ -3,6 +3,8 @@ import { describe, expect, test } from "vitest";
 
 import { codeIn, rowsUnder } from "../docs/tables.ts";
 import {
+  clientLayers,
+  findClientLayerFaults,
   findForbiddenImports,
   findTransportPolicy,
   findCycles,
@@ -37,6 +39,10 @@ describe("src", () => {
     expect(findTransportPolicy([{ path: "src/client/fetch/a.ts", text }])).toHaveLength(3);
   });
 
+  test("keeps each folder of the client's core above those that it imports", () => {
+    expect(findClientLayerFaults(files)).toEqual([]);
+  });
+
   test("has no import cycles", () => {
     expect(findCycles(files)).toEqual([]);
   });
@@ -48,7 +54,24 @@ test("src/README.md lists each module with its layer", () => {
   expect(Object.fromEntries(listed)).toEqual(layers);
 });
 
+test("docs/internals/client.md lists each folder of the client's core with its layer", () => {
+  const rows = rowsUnder("docs/internals/client.md", "Layer", "Folder", "Purpose");
+  const listed = rows.map(([layer, folder]) => `${layer} ${codeIn(folder)}`);
+  const all = clientLayers.flatMap((folders, layer) => folders.map((one) => `${layer} ${one}`));
+  expect(listed.sort()).toEqual(all.sort());
+});
+
 describe("the check", () => {
+  test.each([
+    ["a feature in the engine", "appends/a.ts", 'import type { X } from "../cursors/x.ts";', 1],
+    ["the same layer", "appends/a.ts", 'import "../consumers/x.ts";', 1],
+    ["a transport in the core", "client/a.ts", 'import "../../grpc/x.ts";', 1],
+    ["a file without a folder", "a.ts", "", 1],
+    ["the engine in a feature", "cursors/a.ts", 'import "../appends/x.ts"; import "./b.ts";', 0],
+  ])("judges %s", (_what, path, text, count) => {
+    expect(findClientLayerFaults([{ path: `src/client/core/${path}`, text }])).toHaveLength(count);
+  });
+
   test.each([
     ["a higher layer", "src/raft/a.ts", 'import { x } from "../replica/x.ts";'],
     ["the same layer", "src/http/a.ts", 'import { x } from "../rpc/x.ts";'],

@@ -35,7 +35,27 @@ export const layers: Readonly<Record<string, number>> = {
   testing: 7,
 };
 
+/**
+ * The folders of src/client/core, in layers from the bottom up. The engine ends with `typed`, and
+ * features come after it. A folder may import only those of lower layers.
+ */
+export const clientLayers: readonly (readonly string[])[] = [
+  ["support"],
+  ["servers", "overload"],
+  ["options"],
+  ["writes"],
+  ["calls"],
+  ["appends", "consumers", "typed"],
+  ["keys", "cleaning"],
+  ["queues"],
+  ["cursors"],
+  ["logs"],
+  ["transactions", "apply"],
+  ["client"],
+];
+
 const top = "src";
+const clientCore = "src/client/core/";
 
 /** Modules that may import only these modules, whatever their layers. */
 const allowedOnly: Readonly<Record<string, readonly string[]>> = {
@@ -203,6 +223,31 @@ function checkLayers(path: string, specifier: string): string[] {
   return [];
 }
 
+/** Returns the folder of a file in the client's core, with its layer. That is -1 if it has none. */
+function clientFolderOf(path: string): { folder: string; layer: number } {
+  const [folder = ""] = path.slice(clientCore.length).split("/");
+  return { folder, layer: clientLayers.findIndex((folders) => folders.includes(folder)) };
+}
+
+/** Returns a sentence for each file and each import that breaks the layers of the client's core. */
+export function findClientLayerFaults(files: readonly SourceFile[]): string[] {
+  return files
+    .filter(({ path }) => path.startsWith(clientCore))
+    .flatMap((file) => {
+      const { folder, layer } = clientFolderOf(file.path);
+      if (layer < 0) return [`${file.path} is in no folder of clientLayers`];
+      return importsOf(file)
+        .map((specifier) => targetOf(file.path, specifier))
+        .filter((target) => target.startsWith("src/client/"))
+        .filter((target) => {
+          if (!target.startsWith(clientCore)) return true;
+          const other = clientFolderOf(target);
+          return other.folder !== folder && other.layer >= layer;
+        })
+        .map((target) => `${file.path} imports ${target}, which is not in a lower layer`);
+    });
+}
+
 /** Returns a sentence for each import that breaks a rule. */
 export function findForbiddenImports(files: readonly SourceFile[]): string[] {
   const findings: string[] = [];
@@ -244,7 +289,10 @@ function featureOf(path: string): string | undefined {
 
 /** Returns a line such as `src/a.ts: keys queues` for each core file that imports features. */
 export function findFeatureImports(files: readonly SourceFile[]): string[] {
-  const core = files.filter(({ path }) => featureOf(path) === undefined);
+  // The client's core has layers for that.
+  const core = files.filter(
+    ({ path }) => featureOf(path) === undefined && !path.startsWith(clientCore),
+  );
   return core.flatMap((file) => {
     const features = importsOf(file)
       .filter((specifier) => specifier.startsWith("."))

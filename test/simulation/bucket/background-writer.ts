@@ -1,8 +1,8 @@
 /** A program that keeps a cluster uploading, after the programs of the model have ended. */
 import { InternalClient } from "../../../src/client/client.ts";
 import type { Client } from "../../../src/client/client.ts";
-import type { AcceptDamageOptions } from "../../../src/client/core/damage.ts";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import type { AcceptDamageOptions } from "../../../src/client/core/client/damage.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/support/process-keep-alive.ts";
 import type { DamageReport } from "../../../src/common/api/damage.ts";
 import { sleep } from "../../../src/common/clock.ts";
 import { ProglogError } from "../../../src/common/errors.ts";

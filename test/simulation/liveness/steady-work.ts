@@ -1,7 +1,7 @@
 /** A program that keeps appending and running jobs, with a client's default timeouts. */
 import { InternalClient } from "../../../src/client/client.ts";
 import type { Client } from "../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/support/process-keep-alive.ts";
 import { sleep } from "../../../src/common/clock.ts";
 import { ProglogError } from "../../../src/common/errors.ts";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";

@@ -4,7 +4,7 @@
  * claim of its own. Such a consumer loses its claim only to a rival, and stops if an operator moves
  * its cursor.
  */
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../src/client/grpc/cursors/cursor-record.ts";
 import type { Call } from "./call.ts";
 import type { Scene } from "./feature.ts";
 import type { Handle } from "./handle.ts";

@@ -3,7 +3,7 @@
  * is refused only if the key has changed. `update` decides on all records of the key, and appends
  * at most one of its decisions.
  */
-import type { IfUnchanged } from "../../../src/client/core/keys/options.ts";
+import type { IfUnchanged } from "../../../src/client/core/options/key-options.ts";
 import { ProglogError } from "../../../src/common/errors.ts";
 import type { Call } from "./call.ts";
 import type { Feature, Scene } from "./feature.ts";

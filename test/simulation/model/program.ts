@@ -7,7 +7,7 @@ import { setMaxListeners } from "node:events";
 import type { ClientLog } from "../../../src/client/grpc/client-log.ts";
 import { InternalClient } from "../../../src/client/client.ts";
 import type { Client } from "../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/support/process-keep-alive.ts";
 import { HttpClient } from "../../../src/client/http.ts";
 import { sleep } from "../../../src/common/clock.ts";
 import { ProglogError } from "../../../src/common/errors.ts";

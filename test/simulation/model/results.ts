@@ -4,7 +4,7 @@
  * unless its cursor was reset or deleted. moves.ts checks that a failed append doesn't skip its
  * record.
  */
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../src/client/grpc/cursors/cursor-record.ts";
 import type { Call } from "./call.ts";
 import { CursorReader } from "./cursor-reader.ts";
 import type { Feature, Scene } from "./feature.ts";

@@ -91,7 +91,7 @@ export const adverseConditionMutants: readonly Mutant[] = [
     name: "bad-day-client-takes-no-ticket",
     rule: "R-L11",
     why: "a request that was held up undoes a later change",
-    file: "src/client/core/calls.ts",
+    file: "src/client/core/calls/calls.ts",
     find: "if (subjectOf(name, request) === undefined) return",
     replace: "return",
   },

@@ -22,12 +22,12 @@ export const carelessMutants: readonly Mutant[] = [
     needs: (plan) => has(plan, "invalid"),
     rule: "R-L3",
     why: "a cursor passes a record whose append has failed, before the program can know",
-    file: "src/client/core/cursors/cursor-moves.ts",
+    file: "src/client/core/writes/cursor-moves.ts",
     find: "const knownCount = this.#toldCount;",
     replace: "const knownCount = this.#failureCount;",
     also: [
       {
-        file: "src/client/core/cursors/cursor-moves.ts",
+        file: "src/client/core/writes/cursor-moves.ts",
         find: "await this.#nextTask();\n        if (!isApplied)",
         replace: "if (!isApplied)",
       },
@@ -37,18 +37,18 @@ export const carelessMutants: readonly Mutant[] = [
     name: "careless-callback-marks-its-log-as-deleted",
     rule: "R-C6",
     why: "a log gets a second producer, whose appends overtake those of the first",
-    file: "src/client/core/log-base.ts",
+    file: "src/client/core/logs/log-base.ts",
     find: "if (isReading && !signal.aborted) this.#log.note(error);",
     replace: "this.#log.note(error);",
     also: [
       {
-        file: "src/client/core/log-lookup.ts",
+        file: "src/client/core/calls/log-lookup.ts",
         find: "if ((Object(options) as CallOptions).signal?.aborted !== true) this.note(error);",
         replace: "this.note(error);",
       },
       {
         // The error names its log, which would hide the bug.
-        file: "src/client/core/log-lookup.ts",
+        file: "src/client/core/calls/log-lookup.ts",
         find: "if (log === this.name && logId === this.#id) this.#miss();",
         replace: "if (logId === this.#id) this.#miss();",
       },
@@ -59,7 +59,7 @@ export const carelessMutants: readonly Mutant[] = [
     needs: (plan) => has(plan, "idempotencyKey"),
     rule: "R-C6",
     why: "a repeat is appended again once the cluster has forgotten its idempotency key",
-    file: "src/client/core/appends/unknown-outcomes.ts",
+    file: "src/client/core/writes/unknown-outcomes.ts",
     find: "return since < Infinity ? since : undefined;",
     replace: "return undefined;",
   },

@@ -22,7 +22,7 @@ export const livenessMutants: readonly Mutant[] = [
     rule: "R-Q8",
     family: "burst",
     why: "calls fail as overloaded on a long link, or after an outage",
-    file: "src/client/core/retries.ts",
+    file: "src/client/core/servers/retries.ts",
     find: "route.note(server, undefined, nowMs - sentMs);",
     replace:
       "route.note(server, undefined, nowMs - sentMs); " +

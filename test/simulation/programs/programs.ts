@@ -9,7 +9,7 @@ import { InternalClient } from "../../../src/client/client.ts";
 import type { Client } from "../../../src/client/client.ts";
 import type { ConsumedRecord } from "../../../src/client/grpc/record.ts";
 import type { From } from "../../../src/client/core/options/read-options.ts";
-import { ProcessKeepAlive } from "../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../src/client/core/support/process-keep-alive.ts";
 import { ProglogError } from "../../../src/common/errors.ts";
 import { SeededRandom } from "../../../src/testing/seeded-random.ts";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.ts";

@@ -1,6 +1,6 @@
 /** Fake answers to the API's operations, which replace a node or a whole transport in tests. */
-import { Calls } from "../../../src/client/core/calls.ts";
-import type { CallsParts } from "../../../src/client/core/calls.ts";
+import { Calls } from "../../../src/client/core/calls/calls.ts";
+import type { CallsParts } from "../../../src/client/core/calls/calls.ts";
 import { Servers } from "../../../src/client/core/servers/servers.ts";
 import type { ServersParts } from "../../../src/client/core/servers/servers.ts";
 import type { NodeCalls, RecordCalls } from "../../../src/client/grpc/node-calls.ts";

@@ -6,7 +6,7 @@ import { setMaxListeners } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { ConsumerTimeout } from "../../../src/client/core/wait-timeout.ts";
+import { ConsumerTimeout } from "../../../src/client/core/consumers/wait-timeout.ts";
 import { Channels } from "../../../src/client/grpc/channel.ts";
 import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.ts";
 import { LogReads } from "../../../src/client/grpc/consume/log-reads.ts";

@@ -1,7 +1,7 @@
 /** What a program is told when its records are trimmed, or when it was away for too long. */
 import { expect, test } from "vitest";
 
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../src/client/grpc/cursors/cursor-record.ts";
 import { TestCluster } from "../../../src/testing/index.ts";
 
 async function nextOf(loop: AsyncGenerator<CursorRecord, void>): Promise<CursorRecord> {

@@ -4,7 +4,7 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../src/client/grpc/cursors/cursor-record.ts";
 import type { ClientLog } from "../../../src/client/grpc/client-log.ts";
 import { TestCluster } from "../../../src/testing/index.ts";
 import type { TestClient } from "../../../src/testing/index.ts";

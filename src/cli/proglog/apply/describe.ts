@@ -15,8 +15,8 @@ import {
 import { readSpec } from "../../../client/core/apply/read-spec.ts";
 import { scheduleFields } from "../../../client/core/apply/schedule-fields.ts";
 import type { SpecChange } from "../../../client/core/apply/spec.ts";
-import { hasCode } from "../../../client/core/errors.ts";
-import { partsOf } from "../../../client/core/log-base.ts";
+import { hasCode } from "../../../client/core/support/errors.ts";
+import { partsOf } from "../../../client/core/logs/log-base.ts";
 import { isWholeTopic, openingName, topicOf } from "../../../common/api/log-description.ts";
 import { settingNames } from "../../../common/api/log-settings.ts";
 import { optionalQueueDefaults, queueSettingNames } from "../../../common/api/queues/settings.ts";

@@ -9,8 +9,8 @@
  */
 import { parseInteger } from "../../../agent/options/option-kinds.ts";
 import { UsageError } from "../../../common/usage-error.ts";
-import { hasCode } from "../../../client/core/errors.ts";
-import { backOffBeforeRetry } from "../../../client/core/retries.ts";
+import { hasCode } from "../../../client/core/support/errors.ts";
+import { backOffBeforeRetry } from "../../../client/core/servers/retries.ts";
 import { secretsFrom } from "../../../client/grpc/secrets.ts";
 import type { SecretOptions } from "../../../client/grpc/secrets.ts";
 import type { Clock } from "../../../common/clock.ts";

@@ -7,7 +7,7 @@
  * - If the copy has a key's record, it doesn't miss the key's tombstone. Otherwise a deleted key
  *   would come back.
  */
-import { hasCode } from "../../../client/core/errors.ts";
+import { hasCode } from "../../../client/core/support/errors.ts";
 import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
 import type { Clock } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";

@@ -8,7 +8,7 @@ import type { Argv } from "yargs";
 
 import { formatDuration } from "../../../common/text/duration.ts";
 import { UsageError } from "../../../common/usage-error.ts";
-import type { Calls } from "../../../client/core/calls.ts";
+import type { Calls } from "../../../client/core/calls/calls.ts";
 import { partitionOf, topicOf } from "../../../common/api/log-description.ts";
 import type { LogDescription } from "../../../common/api/log-description.ts";
 import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
@@ -92,7 +92,7 @@ interface ErasePlan {
 async function erase({ keys, waits, isJson }: ErasePlan, session: Session): Promise<number> {
   const { client, logName, timeoutMs, stopping: signal, output, context } = session;
   // Loading the client's code at the start would slow down the help.
-  const { calls } = (await import("../../../client/core/log-base.ts")).partsOf(client);
+  const { calls } = (await import("../../../client/core/logs/log-base.ts")).partsOf(client);
   const options = { timeoutMs, signal };
   const log = await calls.run(options, [], async (limits) =>
     calls.ask("findLog", { log: logName }, limits),

@@ -4,8 +4,8 @@
  *
  * Invariant: a record is committed only after its write has succeeded.
  */
-import type { CursorRecord } from "../../../client/core/cursors/cursor-record.ts";
-import { isTransient } from "../../../client/core/queues/worker-calls.ts";
+import type { CursorRecord } from "../../../client/grpc/cursors/cursor-record.ts";
+import { isTransient } from "../../../client/core/calls/worker-calls.ts";
 import { sleep } from "../../../common/clock.ts";
 import type { Clock } from "../../../common/clock.ts";
 import type { Output } from "../output.ts";

@@ -11,8 +11,8 @@ import type {
   TopicDescription,
   TopicsPage,
 } from "../../../common/api/kafka/topics.ts";
-import type { CallOptions, Calls } from "../../../client/core/calls.ts";
-import { partsOf } from "../../../client/core/log-base.ts";
+import type { CallOptions, Calls } from "../../../client/core/calls/calls.ts";
+import { partsOf } from "../../../client/core/logs/log-base.ts";
 
 export class TopicCalls {
   readonly #calls: Calls;

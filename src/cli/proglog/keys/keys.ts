@@ -8,7 +8,7 @@
 import type { Argv } from "yargs";
 
 import type { ListKeysOptions } from "../../../client/core/keys/key-pages.ts";
-import { hasCode } from "../../../client/core/errors.ts";
+import { hasCode } from "../../../client/core/support/errors.ts";
 import { openingName } from "../../../common/api/log-description.ts";
 import { UsageError } from "../../../common/usage-error.ts";
 import { pageLimit } from "../../../common/api/keys/pages.ts";

@@ -8,7 +8,7 @@ import type { Argv } from "yargs";
 
 import { formatDuration } from "../../../common/text/duration.ts";
 import { UsageError } from "../../../common/usage-error.ts";
-import { hasCode } from "../../../client/core/errors.ts";
+import { hasCode } from "../../../client/core/support/errors.ts";
 import { JsonValue } from "../../../client/grpc/record.ts";
 import { openingName } from "../../../common/api/log-description.ts";
 import type {
@@ -160,7 +160,7 @@ async function withContent(
   { client, timeoutMs, stopping: signal }: Session,
 ): Promise<ListedSchedule | undefined> {
   // Loading the client's code at the start would slow down the help.
-  const { calls } = (await import("../../../client/core/log-base.ts")).partsOf(client);
+  const { calls } = (await import("../../../client/core/logs/log-base.ts")).partsOf(client);
   const { schedules } = await calls.run({ timeoutMs, signal }, [], async (limits) =>
     calls.ask("listSchedules", { log, name }, limits),
   );

@@ -16,7 +16,7 @@
 import type { Argv } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.ts";
-import type { KeyOptions, SearchOptions } from "../../../client/core/keys/options.ts";
+import type { KeyOptions, SearchOptions } from "../../../client/core/options/key-options.ts";
 import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.ts";
 import type { RecordLoop } from "../../../client/grpc/client-log.ts";
 import type { ConsumedRecord } from "../../../client/grpc/record.ts";

@@ -4,7 +4,7 @@
  *
  * Invariant: every wanted record before `next` has been printed, and none after it.
  */
-import { hasCode } from "../../../client/core/errors.ts";
+import { hasCode } from "../../../client/core/support/errors.ts";
 import { UsageError } from "../../../common/usage-error.ts";
 import type { Start, ReadOptions } from "../../../client/core/options/read-options.ts";
 import type { ClientLog } from "../../../client/grpc/client-log.ts";

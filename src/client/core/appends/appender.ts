@@ -5,20 +5,20 @@
  * waits for a timer, and batches grow with the load. Each append has the producer's id and a
  * sequence, so that it can be retried, on any server, until it is answered.
  */
-import type { PendingStep } from "../cursors/joined-moves.ts";
-import { errorIn } from "../error-context.ts";
+import type { PendingStep } from "../writes/joined-moves.ts";
+import { errorIn } from "../support/error-context.ts";
 import type { AfterLoop, InternalAppendOptions } from "../options/append-options.ts";
 import { arrayOf } from "../options/iterables.ts";
 import { noOptions, refuseUnknownOptions } from "../options/known-options.ts";
 import { inputOf } from "../options/record-input.ts";
 import type { RecordInput, RecordValue } from "../options/record-input.ts";
-import { warnOfStrayWrite } from "../transactions/stray-writes.ts";
+import { warnOfStrayWrite } from "../calls/stray-writes.ts";
 import type { AppendCall, BatchReceipt } from "./append-call.ts";
 import { AppendQueue } from "./append-queue.ts";
 import type { QueueParts } from "./append-queue.ts";
 import { Sender } from "./sender.ts";
 import type { SenderParts } from "./sender.ts";
-import type { ReadyOptions } from "./workload.ts";
+import type { ReadyOptions } from "../writes/workload.ts";
 
 type Options = InternalAppendOptions & Pick<RecordInput, "key" | "headers">;
 

@@ -6,13 +6,13 @@
  * Invariant: each `enter` is followed by exactly one `leave`.
  */
 import { ProglogError } from "../../../common/errors.ts";
-import type { QueuedMove } from "../cursors/cursor-moves.ts";
-import type { PendingStep } from "../cursors/joined-moves.ts";
-import type { Offer } from "../cursors/offers.ts";
-import { afterAppends } from "./append-order.ts";
-import type { AppendOrder, Group } from "./append-order.ts";
-import { commitWeight, Workload } from "./workload.ts";
-import type { Readiness } from "./workload.ts";
+import type { QueuedMove } from "../writes/cursor-moves.ts";
+import type { PendingStep } from "../writes/joined-moves.ts";
+import type { Offer } from "../writes/offers.ts";
+import { afterAppends } from "../writes/append-order.ts";
+import type { AppendOrder, Group } from "../writes/append-order.ts";
+import { commitWeight, Workload } from "../writes/workload.ts";
+import type { Readiness } from "../writes/workload.ts";
 
 /**
  * Which calls a producer carries:

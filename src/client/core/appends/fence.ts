@@ -2,9 +2,9 @@
  * Fences an append: asks the leader to mark its sequence as used, so that a delayed try can never
  * be applied. delivery.ts and producer-ids.ts decide when that is needed.
  */
-import type { CallOptions } from "../calls.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import type { AppendName } from "./delivery.ts";
+import type { CallOptions } from "../calls/calls.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
+import type { AppendName } from "../writes/delivery.ts";
 
 /** Returns an append's outcome, and fences the append unless it's applied. @throws ProglogError */
 export async function outcomeOf(

@@ -9,9 +9,9 @@
  * Invariant: no new append gets an id that may have been fenced up to the maximum sequence.
  */
 import { ProglogError } from "../../../common/errors.ts";
-import { notApplied } from "../errors.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import type { AppendName, Delivery } from "./delivery.ts";
+import { notApplied } from "../support/errors.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
+import type { AppendName, Delivery } from "../writes/delivery.ts";
 import { outcomeOf } from "./fence.ts";
 
 export class ProducerIds {

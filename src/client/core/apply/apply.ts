@@ -5,8 +5,8 @@
  * Invariant: a dry run makes the same plan and the same checks, and only leaves out the writes.
  */
 import type { LogDescription } from "../../../common/api/log-description.ts";
-import type { Calls } from "../calls.ts";
-import { beforeChange, invalid } from "../errors.ts";
+import type { Calls } from "../calls/calls.ts";
+import { beforeChange, invalid } from "../support/errors.ts";
 import { refuseUnknownOptions } from "../options/known-options.ts";
 import { refuseUndefined } from "../options/undefined-options.ts";
 import { ClusterReader } from "./cluster-reader.ts";

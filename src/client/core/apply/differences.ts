@@ -15,7 +15,7 @@ import { removalDefaults } from "../../../common/api/cleaning/removal.ts";
 import type { Schedule } from "../../../common/api/queues/schedules.ts";
 import { lessSafeSettings } from "../../../common/api/safer-settings.ts";
 import { ProglogError } from "../../../common/errors.ts";
-import { defaultLogName } from "../log-lookup.ts";
+import { defaultLogName } from "../calls/log-lookup.ts";
 import type { WantedQueue } from "./read-spec.ts";
 import { ruleIn } from "./schedule-fields.ts";
 import { specPathOf } from "./spec.ts";

@@ -6,7 +6,7 @@ import type { LogSettings } from "../../../common/api/log-description.ts";
 import type { ScheduleRule } from "../../../common/api/queues/schedules.ts";
 import { isLengthName } from "../../../common/time-values.ts";
 import type { WithDurations } from "../../../common/time-values.ts";
-import type { CallOptions } from "../calls.ts";
+import type { CallOptions } from "../calls/calls.ts";
 import type { QueueOptions } from "../queues/queue-checks.ts";
 import type { ScheduleOptions, ScheduleValue } from "../queues/schedules.ts";
 

@@ -17,11 +17,11 @@ import { callSafely, printFirstError } from "../../../common/callbacks.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { isBytes } from "../../../common/realms.ts";
 import type { Milliseconds } from "../../../common/time-values.ts";
-import type { CallOptions, Calls } from "../calls.ts";
-import { beforeChange, hasCode, invalid } from "../errors.ts";
-import { LogLookup } from "../log-lookup.ts";
-import { checkKey } from "../keys/options.ts";
-import type { Deadline } from "../retries.ts";
+import type { CallOptions, Calls } from "../calls/calls.ts";
+import { beforeChange, hasCode, invalid } from "../support/errors.ts";
+import { LogLookup } from "../calls/log-lookup.ts";
+import { checkKey } from "../options/key-options.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 /** Options of `compact`. */
 export interface CompactOptions {

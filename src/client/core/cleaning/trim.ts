@@ -8,10 +8,10 @@ import type { Trim, TrimPoint } from "../../../common/api/cleaning/trim.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { timeForms, timeMsOf } from "../../../common/time-values.ts";
 import type { Time } from "../../../common/time-values.ts";
-import type { CallOptions } from "../calls.ts";
-import { beforeChange, hasCode, invalid } from "../errors.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import type { Deadline } from "../retries.ts";
+import type { CallOptions } from "../calls/calls.ts";
+import { beforeChange, hasCode, invalid } from "../support/errors.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 /** Options of `trim`. */
 export interface TrimOptions extends CallOptions {

@@ -13,7 +13,7 @@
  * reaches that far.
  */
 import { ProglogError } from "../../../common/errors.ts";
-import { hasCode } from "../errors.ts";
+import { hasCode } from "../support/errors.ts";
 
 /** Distinguishes a record from a different one at the same offset. */
 export interface Fingerprint {

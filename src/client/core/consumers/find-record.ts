@@ -10,7 +10,7 @@
  * the connection of the stream.
  */
 import { ProglogError } from "../../../common/errors.ts";
-import type { Range } from "../log-base.ts";
+import type { Range } from "./range.ts";
 import type { Batch, ReadSource } from "./read-source.ts";
 
 /** How long a server may take to say whether it has a record. */

@@ -3,7 +3,7 @@
  * reads, and a few facts about the protocol. The loop decides when to wait, to ask and to move on.
  */
 import type { ProglogError } from "../../../common/errors.ts";
-import type { Range } from "../log-base.ts";
+import type { Range } from "./range.ts";
 import type { Servers } from "../servers/servers.ts";
 import type { Fingerprint } from "./bookmark.ts";
 import type { LagCheck } from "./lag-check.ts";

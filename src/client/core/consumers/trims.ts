@@ -5,7 +5,7 @@
  * has ended without an error.
  */
 import type { ProglogError } from "../../../common/errors.ts";
-import { hasCode, trimmedTo } from "../errors.ts";
+import { hasCode, trimmedTo } from "../support/errors.ts";
 
 interface TrimRules {
   /** Returns where the consumer's cursor stands now, if it has moved with the start of the log. */

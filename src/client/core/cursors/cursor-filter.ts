@@ -4,7 +4,7 @@
  */
 import { noFilter } from "../../../common/api/cursors/filters.ts";
 import { hashBytes } from "../../../common/api/cursors/shares.ts";
-import type { KeyOptions, SearchOptions } from "../keys/options.ts";
+import type { KeyOptions, SearchOptions } from "../options/key-options.ts";
 
 /** The filter's options with a digest of their values, so that no key is stored: `key:1a2b3c4d`. */
 export function filterIdOf({ key, keyPrefix, contains }: KeyOptions & SearchOptions): string {

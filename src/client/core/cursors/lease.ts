@@ -4,8 +4,8 @@
  * Invariant: `isHeld` is true only while the cluster can't have given the claim to anybody else.
  */
 import type { Timer } from "../../../common/clock.ts";
-import type { Calls } from "../calls.ts";
-import type { Deadline } from "../retries.ts";
+import type { Calls } from "../calls/calls.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 /** How long the cluster keeps a share without a renewal, by default. */
 const leaseMsDefault = 30_000;

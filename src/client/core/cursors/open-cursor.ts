@@ -7,11 +7,11 @@ import { hasOtherFilter, otherFilterError } from "../../../common/api/cursors/fi
 import type { CursorDescription } from "../../../common/api/log-description.ts";
 import { dueNow } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
-import { waitWarning } from "../cluster-rules.ts";
+import { waitWarning } from "../servers/cluster-rules.ts";
 import type { Fingerprint } from "../consumers/bookmark.ts";
-import { hasCode } from "../errors.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import type { Deadline } from "../retries.ts";
+import { hasCode } from "../support/errors.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 export interface CursorParts {
   readonly name: string;

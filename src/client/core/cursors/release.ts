@@ -4,9 +4,9 @@
  * Just letting it expire would keep the next consumer waiting, all the more because a new leader
  * restarts every lease. It does expire if all tries fail.
  */
-import type { Calls } from "../calls.ts";
-import { isTransient } from "../queues/worker-calls.ts";
-import type { Deadline } from "../retries.ts";
+import type { Calls } from "../calls/calls.ts";
+import { isTransient } from "../calls/worker-calls.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 /** How long a stopping consumer waits for the release. */
 const firstTryMs = 2000;

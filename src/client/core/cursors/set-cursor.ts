@@ -3,10 +3,10 @@
  * offset itself, so the node only ever gets an offset.
  */
 import type { CursorDescription } from "../../../common/api/log-description.ts";
-import { beforeChange, invalid } from "../errors.ts";
-import type { LogLookup } from "../log-lookup.ts";
+import { beforeChange, invalid } from "../support/errors.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
 import type { Start } from "../options/read-options.ts";
-import type { Deadline } from "../retries.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 interface CursorTarget {
   readonly name: string;

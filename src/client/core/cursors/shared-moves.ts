@@ -15,11 +15,11 @@ import type { CursorMove } from "../../../common/api/log-description.ts";
 import { present } from "../../../common/assert.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import type { Outcome } from "../../../common/errors.ts";
-import { Delivery, unsent } from "../appends/delivery.ts";
-import type { Calls } from "../calls.ts";
-import type { OffsetRange, Sharing } from "./cursor-moves.ts";
-import { Run } from "./offers.ts";
-import type { Offer, SharedPart } from "./offers.ts";
+import { Delivery, unsent } from "../writes/delivery.ts";
+import type { Calls } from "../calls/calls.ts";
+import type { OffsetRange, Sharing } from "../writes/cursor-moves.ts";
+import { Run } from "../writes/offers.ts";
+import type { Offer, SharedPart } from "../writes/offers.ts";
 
 /** After this many failures in a row, assume that shared appends are blocked, as by a proxy. */
 const failuresMax = 3;

@@ -10,7 +10,7 @@ import { withTimeout } from "../../../common/abort.ts";
 import type { Clock, Timer } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { SmallMap } from "../../../common/small-map.ts";
-import { Workload } from "../appends/workload.ts";
+import { Workload } from "../writes/workload.ts";
 
 /** A lock lasts this long, plus twice the time of its holder's last run. */
 export const holdMsMin = 1000;

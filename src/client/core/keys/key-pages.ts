@@ -7,17 +7,17 @@
 import { pageLimit } from "../../../common/api/keys/pages.ts";
 import type { KeyHistoryRequest, KeysRequest, RecordPage } from "../../../common/api/keys/pages.ts";
 import type { Milliseconds } from "../../../common/time-values.ts";
-import type { CallOptions } from "../calls.ts";
-import { invalid } from "../errors.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import { checkKey } from "./options.ts";
+import type { CallOptions } from "../calls/calls.ts";
+import { invalid } from "../support/errors.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
+import { checkKey } from "../options/key-options.ts";
 import { refuseUnknownOptions } from "../options/known-options.ts";
 import { refuseUndefined } from "../options/undefined-options.ts";
-import type { JobRecords } from "../queues/worker.ts";
-import type { Deadline } from "../retries.ts";
+import type { JobRecords } from "../typed/invalid-values.ts";
+import type { Deadline } from "../servers/retries.ts";
 import { validatorOf } from "../typed/invalid-values.ts";
-import { isErasureMarker } from "./markers.ts";
-import type { Markable } from "./markers.ts";
+import { isErasureMarker } from "../support/markers.ts";
+import type { Markable } from "../support/markers.ts";
 
 /** The options that every page has. */
 export interface PageOptions {

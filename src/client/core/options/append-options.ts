@@ -6,11 +6,10 @@ import { ruleNames } from "../../../common/api/queues/job-options.ts";
 import type { CursorMove } from "../../../common/api/log-description.ts";
 import type { JobFinish } from "../../../common/api/queues/queues.ts";
 import type { Milliseconds } from "../../../common/time-values.ts";
-import { invalid } from "../errors.ts";
-import type { Delay } from "../queues/delay.ts";
-import type { AnyJob } from "../queues/job.ts";
-import type { Deadline } from "../retries.ts";
-import type { IfUnchanged } from "../keys/options.ts";
+import { invalid } from "../support/errors.ts";
+import type { Delay } from "./delay.ts";
+import type { Deadline } from "../servers/retries.ts";
+import type { IfUnchanged } from "./key-options.ts";
 import { timeoutOf } from "./read-options.ts";
 import { refuseUndefined } from "./undefined-options.ts";
 
@@ -146,4 +145,16 @@ function checkKeyed({ idempotencyKey: key, after }: BaseAppendOptions<unknown>):
     throw invalid(
       `idempotencyKey can't be combined with "after", which already prevents duplicates.`,
     );
+}
+
+/** The properties that a job has in both clients. */
+export interface AnyJob {
+  readonly offset: number;
+  /** The number of this attempt, from 1. */
+  readonly attempt: number;
+  /**
+   * Aborts if the job is cancelled, its lease is lost, `timeoutMs` has passed, or a closing
+   * worker's grace period ends.
+   */
+  readonly signal: AbortSignal;
 }

@@ -2,7 +2,7 @@
  * Reads the lists that a program passes to a call, which may be any iterable. An iterator can be
  * read only once, so a call must keep the result for all its tries.
  */
-import { invalid } from "../errors.ts";
+import { invalid } from "../support/errors.ts";
 
 /** No request can carry more records. */
 const itemsMax = 4_000_000;

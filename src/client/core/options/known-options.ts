@@ -6,7 +6,7 @@ import type { Clock } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { formatValue } from "../../../common/format-value.ts";
 import type { Random } from "../../../common/random.ts";
-import type { TraceOption } from "../active-trace.ts";
+import type { TraceOption } from "../support/active-trace.ts";
 
 /** The options that both clients have. */
 export interface CommonOptions {

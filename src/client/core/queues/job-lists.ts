@@ -13,15 +13,15 @@ import type {
   JobStatus,
 } from "../../../common/api/queues/queues.ts";
 import { stateOfListed } from "../../../common/api/queues/queues.ts";
-import type { CallOptions } from "../calls.ts";
-import type { Context } from "../error-context.ts";
-import type { LogLookup } from "../log-lookup.ts";
+import type { CallOptions } from "../calls/calls.ts";
+import type { Context } from "../support/error-context.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
 import { checkInteger } from "../options/append-options.ts";
 import { refuseUnknownOptions } from "../options/known-options.ts";
-import type { Deadline } from "../retries.ts";
+import type { Deadline } from "../servers/retries.ts";
 import { filterNames, selectionOf } from "./queue-checks.ts";
 import type { JobFilter } from "./queue-checks.ts";
-import type { JobRecords } from "./worker.ts";
+import type { JobRecords } from "../typed/invalid-values.ts";
 
 /** Options of `queue.finished()`. */
 export interface FinishedOptions extends CallOptions {

@@ -2,14 +2,14 @@
  * The interface through which a queue uses its own log and its results log. log-base.ts provides
  * it, for typed and untyped logs of both clients.
  */
-import type { CallOptions } from "../calls.ts";
+import type { CallOptions } from "../calls/calls.ts";
 import type { KeyAppends } from "../keys/key-stream.ts";
-import type { Markable } from "../keys/markers.ts";
-import type { LogLookup } from "../log-lookup.ts";
+import type { Markable } from "../support/markers.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
 import type { BaseAppendOptions } from "../options/append-options.ts";
 import type { ConsumeOptions, ReadOptions } from "../options/read-options.ts";
 import type { RecordValue } from "../options/record-input.ts";
-import type { JobRecords } from "./worker.ts";
+import type { JobRecords } from "../typed/invalid-values.ts";
 
 export type JobAppendOptions = BaseAppendOptions<{ readonly offset: number }>;
 

@@ -16,22 +16,11 @@ import { shareClass } from "../../../common/shared-class.ts";
 import type { SmallSet } from "../../../common/small-map.ts";
 import { msOf } from "../../../common/time-values.ts";
 import type { Milliseconds } from "../../../common/time-values.ts";
-import { errorIn, refusalIn } from "../error-context.ts";
-import type { Context } from "../error-context.ts";
-import { closedError, hasCode, invalid } from "../errors.ts";
-import { hideDelay } from "./delay.ts";
-
-/** The properties that a job has in both clients. */
-export interface AnyJob {
-  readonly offset: number;
-  /** The number of this attempt, from 1. */
-  readonly attempt: number;
-  /**
-   * Aborts if the job is cancelled, its lease is lost, `timeoutMs` has passed, or a closing
-   * worker's grace period ends.
-   */
-  readonly signal: AbortSignal;
-}
+import { errorIn, refusalIn } from "../support/error-context.ts";
+import type { Context } from "../support/error-context.ts";
+import { closedError, hasCode, invalid } from "../support/errors.ts";
+import { hideDelay } from "../options/delay.ts";
+import type { AnyJob } from "../options/append-options.ts";
 
 /** A job of a queue: a record with `attempt` and `signal`. */
 export type Job<Item> = Item & AnyJob;

@@ -10,14 +10,15 @@ import { queueDefaults } from "../../../common/api/queues/settings.ts";
 import { nextTurn } from "../../../common/callbacks.ts";
 import type { Timer } from "../../../common/clock.ts";
 import { SmallSet } from "../../../common/small-map.ts";
-import type { Calls } from "../calls.ts";
-import { errorIn } from "../error-context.ts";
-import type { AnyJob, HeldJob, Outcome } from "./job.ts";
+import type { Calls } from "../calls/calls.ts";
+import { errorIn } from "../support/error-context.ts";
+import type { HeldJob, Outcome } from "./job.ts";
+import type { AnyJob } from "../options/append-options.ts";
 import { leaseLost } from "./job.ts";
 import { ProgressSender } from "./progress.ts";
 import type { ProgressParts } from "./progress.ts";
-import type { WorkerContext } from "./worker-calls.ts";
-import { retryUntilAnswered } from "./worker-calls.ts";
+import type { WorkerContext } from "../calls/worker-calls.ts";
+import { retryUntilAnswered } from "../calls/worker-calls.ts";
 
 export interface LeasesParts<Job extends AnyJob> extends WorkerContext, ProgressParts {
   readonly onError: (error: unknown, job?: Job) => void;

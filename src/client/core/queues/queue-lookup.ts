@@ -20,9 +20,9 @@ import {
 } from "../../../common/api/queues/settings.ts";
 import { present } from "../../../common/assert.ts";
 import type { WithNumbers } from "../../../common/time-values.ts";
-import { beforeChange, hasCode, invalid } from "../errors.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import type { Deadline } from "../retries.ts";
+import { beforeChange, hasCode, invalid } from "../support/errors.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
+import type { Deadline } from "../servers/retries.ts";
 import type { JobLog, PlainRecord } from "./job-log.ts";
 import { inJob } from "./new-jobs.ts";
 import type { CheckedJob } from "./new-jobs.ts";

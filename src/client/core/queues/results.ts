@@ -10,19 +10,20 @@ import type { QueueStatus } from "../../../common/api/queues/queues.ts";
 import { present } from "../../../common/assert.ts";
 import { sleep } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
-import type { CallOptions } from "../calls.ts";
+import type { CallOptions } from "../calls/calls.ts";
 import { checkFingerprint } from "../consumers/bookmark.ts";
 import type { Fingerprint } from "../consumers/bookmark.ts";
-import { hasCode, invalid } from "../errors.ts";
-import { isStubMarker } from "../keys/markers.ts";
-import type { Markable } from "../keys/markers.ts";
+import { hasCode, invalid } from "../support/errors.ts";
+import { isStubMarker } from "../support/markers.ts";
+import type { Markable } from "../support/markers.ts";
 import type { RecordValue } from "../options/record-input.ts";
 import { checkRecord, json } from "../options/record-input.ts";
-import type { Deadline } from "../retries.ts";
+import type { Deadline } from "../servers/retries.ts";
 import type { JobLog, PlainRecord } from "./job-log.ts";
-import type { AnyJob, HeldJob } from "./job.ts";
+import type { HeldJob } from "./job.ts";
+import type { AnyJob } from "../options/append-options.ts";
 import { GiveUp } from "./job.ts";
-import { isTransient } from "./worker-calls.ts";
+import { isTransient } from "../calls/worker-calls.ts";
 import type { StoreErrorHandlers } from "./worker.ts";
 
 /**

@@ -5,10 +5,10 @@
 import { callSafely, printError } from "../../../common/callbacks.ts";
 import type { Clock } from "../../../common/clock.ts";
 import type { ProglogError } from "../../../common/errors.ts";
-import { contextText, errorIn } from "../error-context.ts";
-import type { Context } from "../error-context.ts";
-import { hasCode } from "../errors.ts";
-import type { AnyJob } from "./job.ts";
+import { contextText, errorIn } from "../support/error-context.ts";
+import type { Context } from "../support/error-context.ts";
+import { hasCode } from "../support/errors.ts";
+import type { AnyJob } from "../options/append-options.ts";
 
 const outageCodes = [
   "unavailable",

@@ -20,7 +20,7 @@
 import { CallAbort, linkedAbort, onAbort, withTimeout } from "../../../common/abort.ts";
 import { sleep } from "../../../common/clock.ts";
 import type { Clock, Timer } from "../../../common/clock.ts";
-import { hasCode, silent } from "../errors.ts";
+import { hasCode, silent } from "../support/errors.ts";
 import type { Health } from "./health.ts";
 
 /** What any response from a node may show. */

@@ -16,20 +16,19 @@
  */
 import { withTimeout } from "../../../common/abort.ts";
 import type { ClusterStatus } from "../../../common/api/cluster-status.ts";
+import type { Call, Limits } from "../../../common/api/operations.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { randomInteger } from "../../../common/random.ts";
 import { isError } from "../../../common/realms.ts";
 import { isAddress } from "../../../wire/addresses.ts";
 import { foreignClusterIn, isRefusal } from "../../../wire/call-errors.ts";
-import type { ClientChannels } from "../../grpc/node-calls.ts";
-import type { ServerInfo } from "../cluster-admin.ts";
-import { foreignClusterWarning } from "../cluster-rules.ts";
-import type { Ballot, CastBallot } from "../cluster-rules.ts";
-import type { Deadline } from "../retries.ts";
+import { foreignClusterWarning } from "./cluster-rules.ts";
+import type { Ballot, CastBallot } from "./cluster-rules.ts";
+import type { Deadline } from "./retries.ts";
 import { lowest } from "./health.ts";
 import type { ProbeResponse } from "./liveness-probe.ts";
 import { ranks, Servers, unpingedIdleMs } from "./servers.ts";
-import type { Need, ServersParts } from "./servers.ts";
+import type { Need, ServerInfo, ServersParts } from "./servers.ts";
 
 /** The part of a node's status that the client uses. */
 export type ServerList = Pick<
@@ -56,7 +55,10 @@ export interface MembersParts extends Pick<
   /** Asks a node for the members. */
   readonly ask: (address: string, timeoutMs: number) => Promise<ServerList>;
   /** Carries the requests of a vote. Without it, the cluster that answered last is chosen. */
-  readonly channels?: Pick<ClientChannels, "to" | "resolve" | "tokens">;
+  readonly channels?: Pick<ServersParts, "tokens"> & {
+    to(address: string): { readonly call: Call<Limits & { readonly isForAnybody: boolean }> };
+    resolve?(address: string): Promise<readonly string[]>;
+  };
   /** Called when another cluster has replaced the chosen one, before its members are known. */
   readonly onReplaced?: (formerId: string) => void;
   /** Called with the addresses that need a channel, at least after each new list of members. */

@@ -7,9 +7,9 @@
 import { forwardAbort } from "../../../common/abort.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import { setIdleTimer } from "../../../common/idle-timeout.ts";
-import { silent } from "../errors.ts";
-import { lateToken } from "../token.ts";
-import type { TokenSource } from "../token.ts";
+import { silent } from "../support/errors.ts";
+import { lateToken } from "./token.ts";
+import type { TokenSource } from "./token.ts";
 import { RequestLimit } from "./request-limit.ts";
 import type { Servers } from "./servers.ts";
 

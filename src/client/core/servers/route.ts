@@ -7,9 +7,9 @@
  */
 import type { ErrorCode, ProglogError } from "../../../common/errors.ts";
 import { backoffMs } from "../../../common/random.ts";
-import { isUnanswered, silent } from "../errors.ts";
-import { readRules, withRetries } from "../retries.ts";
-import type { Deadline, Route, Try } from "../retries.ts";
+import { isUnanswered, silent } from "../support/errors.ts";
+import { readRules, withRetries } from "./retries.ts";
+import type { Deadline, Route, Try } from "./retries.ts";
 import type { Health } from "./health.ts";
 import type { Servers } from "./servers.ts";
 

@@ -14,14 +14,14 @@ import type { ProglogErrorOptions } from "../../../common/errors.ts";
 import { backoffMs } from "../../../common/random.ts";
 import type { Random } from "../../../common/random.ts";
 import { withoutUrlSecrets } from "../../../common/text/secret-text.ts";
-import { KnownPosition } from "../appends/known-position.ts";
-import { ClusterChoice } from "../cluster-choice.ts";
-import type { ChoiceParts } from "../cluster-choice.ts";
-import type { Ballot } from "../cluster-rules.ts";
-import { isUnanswered, silent } from "../errors.ts";
-import type { Deadline } from "../retries.ts";
-import { lateToken } from "../token.ts";
-import { UnreachedWarning } from "../unreached-warning.ts";
+import { KnownPosition } from "./known-position.ts";
+import { ClusterChoice } from "./cluster-choice.ts";
+import type { ChoiceParts } from "./cluster-choice.ts";
+import type { Ballot } from "./cluster-rules.ts";
+import { isUnanswered, silent } from "../support/errors.ts";
+import type { Deadline } from "./retries.ts";
+import { lateToken } from "./token.ts";
+import { UnreachedWarning } from "./unreached-warning.ts";
 import { Health, lowest } from "./health.ts";
 import { LivenessProbe } from "./liveness-probe.ts";
 import type { LivenessProbeParts } from "./liveness-probe.ts";
@@ -277,4 +277,20 @@ export class Servers {
     this.choice.close();
     this.health.keepOnly(new Set());
   }
+}
+
+/** A member of the cluster, in the list that a node returned. */
+export interface ServerInfo {
+  /** Its unique id. */
+  readonly id: string;
+  /** Its name. Two members may have the same one. */
+  readonly name: string;
+  /** Its gRPC address. */
+  readonly rpcAddr: string;
+  /** Its HTTP address. */
+  readonly httpAddr: string;
+  /** False for a learner, which serves reads but doesn't vote. */
+  readonly voter: boolean;
+  /** True for the leader, as far as is known. */
+  readonly isLeader: boolean;
 }

@@ -2,20 +2,21 @@
  * A transaction's input: the record or job that was passed as its `after` option.
  *
  * Invariant: a transaction takes one turn in its consumer's queue of cursor moves
- * (cursors/cursor-moves.ts). All runs of its function, and the final cursor move or job completion,
+ * (writes/cursor-moves.ts). All runs of its function, and the final cursor move or job completion,
  * happen within that turn. So a conflict doesn't count as a failed append, and the cursor never
  * passes a record whose append failed earlier.
  */
 import { present } from "../../../common/assert.ts";
 import { ProglogError } from "../../../common/errors.ts";
-import type { Gate, OpenAppends } from "../appends/append-order.ts";
-import type { CallOptions, Calls } from "../calls.ts";
-import { errorIn } from "../error-context.ts";
-import type { LogLookup } from "../log-lookup.ts";
+import type { Gate, OpenAppends } from "../writes/append-order.ts";
+import type { CallOptions, Calls } from "../calls/calls.ts";
+import { errorIn } from "../support/error-context.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
 import type { AfterStep } from "../options/append-options.ts";
 import { heldJobOf } from "../queues/job.ts";
-import type { AnyJob, HeldJob } from "../queues/job.ts";
-import type { Deadline } from "../retries.ts";
+import type { HeldJob } from "../queues/job.ts";
+import type { AnyJob } from "../options/append-options.ts";
+import type { Deadline } from "../servers/retries.ts";
 
 export class Input {
   /** Resolves with the cursor move or job completion, once the transaction may start. */

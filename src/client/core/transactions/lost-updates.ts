@@ -3,7 +3,7 @@
  * that has the key twice. The sign is two overlapping reads of the key, and later two writes
  * without a read between them. Updates that follow each other never look like that.
  */
-import { invalid } from "../errors.ts";
+import { invalid } from "../support/errors.ts";
 import { idOf } from "./read-set.ts";
 import type { KeyHandle, ReadMethod } from "./read-set.ts";
 

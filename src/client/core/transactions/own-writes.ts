@@ -12,9 +12,9 @@ import type { AtomicReceipt } from "../../../common/api/transactions/atomic.ts";
 import { present } from "../../../common/assert.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import type { AtomicWire } from "./atomic/atomic-producer.ts";
-import { errorIn } from "../error-context.ts";
+import { errorIn } from "../support/error-context.ts";
 import type { KeyState } from "../keys/key-stream.ts";
-import { isErasureMarker } from "../keys/markers.ts";
+import { isErasureMarker } from "../support/markers.ts";
 import { idOf } from "./read-set.ts";
 import type { KeyHandle } from "./read-set.ts";
 

@@ -5,7 +5,7 @@
 import type { Milliseconds } from "../../../common/time-values.ts";
 import type { BaseAppendOptions } from "../options/append-options.ts";
 import type { RecordInput } from "../options/record-input.ts";
-import type { Delay } from "../queues/delay.ts";
+import type { Delay } from "../options/delay.ts";
 
 /** Options of `transaction`. `CursorItem` is a record from a consumer with a cursor. */
 export interface BaseTransactionOptions<CursorItem> {

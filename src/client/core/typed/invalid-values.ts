@@ -6,13 +6,13 @@
  * `onErased` has ended without an error.
  */
 import type { ProglogError } from "../../../common/errors.ts";
-import { messageIn } from "../error-context.ts";
-import { hasCode, invalid } from "../errors.ts";
-import { isErasureMarker } from "../keys/markers.ts";
-import type { Markable } from "../keys/markers.ts";
-import type { LogLookup } from "../log-lookup.ts";
-import type { JobRecords } from "../queues/worker.ts";
+import { messageIn } from "../support/error-context.ts";
+import { hasCode, invalid } from "../support/errors.ts";
+import { isErasureMarker } from "../support/markers.ts";
+import type { Markable } from "../support/markers.ts";
+import type { LogLookup } from "../calls/log-lookup.ts";
 import { refuseAsynchronous } from "./values.ts";
+import type { JobRecord } from "../../../common/api/queues/queues.ts";
 
 /** A record of a typed log. */
 export type WithData<Item, Data> = Item & {
@@ -124,4 +124,14 @@ export function validatedSourceOf<Source extends JobRecords & { readonly untyped
     }
   };
   return { source: untyped as Source, sift };
+}
+
+/** Converts a log's records into the objects that a program receives. */
+export interface JobRecords {
+  /** The default name of a worker, and the first part of a reader's name in a claim. */
+  readonly reader: string;
+  /** Converts a record in the answer to an operation. */
+  itemOf(record: JobRecord): object;
+  /** Only for a typed view: adds `data`. @throws ProglogError `invalid-value` */
+  readonly addData?: ((item: never) => unknown) | undefined;
 }

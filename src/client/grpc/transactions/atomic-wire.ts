@@ -4,8 +4,8 @@
  */
 import { decodeFrom, encodeRecords } from "../../../common/record.ts";
 import type { AtomicWire } from "../../core/transactions/atomic/atomic-producer.ts";
-import { CursorRecord } from "../../core/cursors/cursor-record.ts";
-import { withDelay } from "../../core/queues/delay.ts";
+import { CursorRecord } from "../cursors/cursor-record.ts";
+import { withDelay } from "../../core/options/delay.ts";
 import type { ResolvedOptions } from "../options.ts";
 import { ConsumedRecord } from "../record.ts";
 import { AtomicRequests } from "./atomic-requests.ts";

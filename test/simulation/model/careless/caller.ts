@@ -1,5 +1,5 @@
 /** Makes the random appends of one program, through its client's public API, and notes each call. */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
 import type { AppendOptions, Producer } from "../../../../src/client/grpc/produce/producer.ts";
 import type { ProglogError } from "../../../../src/common/errors.ts";

@@ -3,7 +3,7 @@
  * call that it doesn't await, and stops at the first failure that it sees. moves.ts checks that the
  * cursor passes no unfinished record, and this file that `onProgress` doesn't.
  */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import type { Call } from "../call.ts";
 import type { Scene } from "../feature.ts";
 import type { Handle } from "../handle.ts";

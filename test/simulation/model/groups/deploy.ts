@@ -6,7 +6,7 @@
  * - No commit fails, even if it lags behind the loop.
  * - The group settles, and free shards don't wait for a consumer that hangs.
  */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import { shardCount } from "../../../../src/common/api/cursors/shares.ts";
 import { ProglogError } from "../../../../src/common/errors.ts";
 import type { ShareRow } from "../../../../src/storage/checkpoint/rows.ts";

@@ -2,7 +2,7 @@
  * Consumers that share a cursor. They join, leave, freeze and crash, while records arrive and an
  * operator moves the group. history.ts has the checks, and deploy.ts those of waits.
  */
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import { ProglogError } from "../../../../src/common/errors.ts";
 import type { Feature, Scene } from "../feature.ts";
 import type { Program } from "../program.ts";

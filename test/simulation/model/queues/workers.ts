@@ -1,7 +1,7 @@
 /** Workers whose handlers end in every possible way. Each call of a handler is noted in `Runs`. */
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import { GiveUp, heldJobOf, RetryAfter } from "../../../../src/client/core/queues/job.ts";
-import type { AnyJob } from "../../../../src/client/core/queues/job.ts";
+import type { AnyJob } from "../../../../src/client/core/options/append-options.ts";
 import type { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
 import { ProglogError } from "../../../../src/common/errors.ts";
 import { parseLease } from "../../../../src/service/queues/leases.ts";

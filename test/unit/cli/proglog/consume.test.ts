@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.ts";
 import type { ProglogContext } from "../../../../src/cli/proglog/process-context.ts";
 import type { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.ts";
-import { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.ts";
 import { ConsumedRecord } from "../../../../src/client/grpc/record.ts";
 import { sleep } from "../../../../src/common/clock.ts";

@@ -5,10 +5,11 @@
 import { describe, expect, test } from "vitest";
 
 import type { Client } from "../../../../src/client/client.ts";
-import { OpenAppends } from "../../../../src/client/core/appends/append-order.ts";
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { OpenAppends } from "../../../../src/client/core/writes/append-order.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import { HeldJob } from "../../../../src/client/core/queues/job.ts";
-import type { AnyJob, LeaseHolder } from "../../../../src/client/core/queues/job.ts";
+import type { LeaseHolder } from "../../../../src/client/core/queues/job.ts";
+import type { AnyJob } from "../../../../src/client/core/options/append-options.ts";
 import { refusal } from "../grpc/fake-cluster.ts";
 import { watch } from "../grpc/manual-nodes.ts";
 import { range, simulated, textsOf } from "../pipelines/fixture.ts";

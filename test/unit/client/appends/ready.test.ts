@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 
 import type { Client } from "../../../../src/client/client.ts";
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
 import { refusal } from "../grpc/fake-cluster.ts";
 import { watch } from "../grpc/manual-nodes.ts";

@@ -5,12 +5,12 @@ import {
   afterAppends,
   AppendOrder,
   OpenAppends,
-} from "../../../../src/client/core/appends/append-order.ts";
+} from "../../../../src/client/core/writes/append-order.ts";
 import { CallTracker, isUndelivered } from "../../../../src/client/core/appends/call-tracker.ts";
-import { Delivery } from "../../../../src/client/core/appends/delivery.ts";
-import { UnknownOutcomes } from "../../../../src/client/core/appends/unknown-outcomes.ts";
-import { KnownPosition } from "../../../../src/client/core/appends/known-position.ts";
-import { Readiness } from "../../../../src/client/core/appends/workload.ts";
+import { Delivery } from "../../../../src/client/core/writes/delivery.ts";
+import { UnknownOutcomes } from "../../../../src/client/core/writes/unknown-outcomes.ts";
+import { KnownPosition } from "../../../../src/client/core/servers/known-position.ts";
+import { Readiness } from "../../../../src/client/core/writes/workload.ts";
 import type { ProglogError } from "../../../../src/common/errors.ts";
 import { refusal } from "../grpc/fake-cluster.ts";
 import { watch } from "../grpc/manual-nodes.ts";

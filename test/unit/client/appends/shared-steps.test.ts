@@ -1,7 +1,7 @@
 /** What appends share before they are sent: the id of their log, and the cluster's position. */
 import { expect, test } from "vitest";
 
-import { KnownPosition } from "../../../../src/client/core/appends/known-position.ts";
+import { KnownPosition } from "../../../../src/client/core/servers/known-position.ts";
 import { manualHttp, watch } from "../fetch/manual-http.ts";
 import { refusal } from "../grpc/fake-cluster.ts";
 import { ManualClock } from "../manual-clock.ts";

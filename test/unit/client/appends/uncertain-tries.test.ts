@@ -4,7 +4,7 @@
  */
 import { expect, test, vi } from "vitest";
 
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import { manualHttp, timestamp } from "../fetch/manual-http.ts";
 import { refusal } from "../grpc/fake-cluster.ts";
 import { ManualNodes, watch } from "../grpc/manual-nodes.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { Client, startNode } from "../../../../src/index.ts";
 import type { EmbeddedNode, LogSpec } from "../../../../src/index.ts";

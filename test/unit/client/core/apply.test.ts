@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import { applySpec } from "../../../../src/client/core/apply/apply.ts";
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import { json } from "../../../../src/index.ts";
 import type { ClusterSpec } from "../../../../src/index.ts";
 import { intercept, useNode } from "./apply-world.ts";

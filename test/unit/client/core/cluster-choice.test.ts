@@ -1,7 +1,7 @@
 /** How the servers of a client vote on its cluster. */
 import { expect, test } from "vitest";
 
-import { ClusterChoice } from "../../../../src/client/core/cluster-choice.ts";
+import { ClusterChoice } from "../../../../src/client/core/servers/cluster-choice.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { unlessAborted } from "../../../../src/common/abort.ts";
 import { ManualClock } from "../manual-clock.ts";

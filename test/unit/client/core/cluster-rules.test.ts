@@ -1,9 +1,9 @@
 /** Which cluster a client uses behind a tunnel, and after a recovery. */
 import { expect, test } from "vitest";
 
-import { ClusterChoice } from "../../../../src/client/core/cluster-choice.ts";
-import { verdictOf } from "../../../../src/client/core/cluster-rules.ts";
-import type { CastBallot } from "../../../../src/client/core/cluster-rules.ts";
+import { ClusterChoice } from "../../../../src/client/core/servers/cluster-choice.ts";
+import { verdictOf } from "../../../../src/client/core/servers/cluster-rules.ts";
+import type { CastBallot } from "../../../../src/client/core/servers/cluster-rules.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { sleep } from "../../../../src/common/clock.ts";
 import { ManualClock } from "../manual-clock.ts";

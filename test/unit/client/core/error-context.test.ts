@@ -1,7 +1,7 @@
 /** The errors and warnings of both clients say what they are about. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { errorIn } from "../../../../src/client/core/error-context.ts";
+import { errorIn } from "../../../../src/client/core/support/error-context.ts";
 import { ProglogError } from "../../../../src/index.ts";
 import { simulated, withHttp } from "../pipelines/fixture.ts";
 import { all } from "../queues/cluster.ts";

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 
 import { restoreMsMin } from "../../../../src/client/core/consumers/bookmark.ts";
 import type { ClientLog } from "../../../../src/client/grpc/client-log.ts";
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { Client, json, startNode } from "../../../../src/index.ts";
 import type { EmbeddedNode } from "../../../../src/index.ts";

@@ -1,8 +1,8 @@
 /** Lookups of a log that overlap: a late answer doesn't undo what another one has found. */
 import { expect, test } from "vitest";
 
-import type { Calls } from "../../../../src/client/core/calls.ts";
-import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import type { Calls } from "../../../../src/client/core/calls/calls.ts";
+import { LogLookup } from "../../../../src/client/core/calls/log-lookup.ts";
 import { ProglogError } from "../../../../src/common/errors.ts";
 import { serversOf } from "../answers.ts";
 import { ManualClock } from "../manual-clock.ts";

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 
-import { IdleProducers } from "../../../../src/client/core/producer-pool.ts";
+import { IdleProducers } from "../../../../src/client/core/appends/producer-pool.ts";
 
 test("a producer is idle again after a call that failed", async () => {
   let made = 0;

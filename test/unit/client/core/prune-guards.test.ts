@@ -1,7 +1,7 @@
 /** `apply()` with `prune` through pages, failures and races, on a simulated node. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { partsOf } from "../../../../src/client/core/log-base.ts";
+import { partsOf } from "../../../../src/client/core/logs/log-base.ts";
 import { ProglogError } from "../../../../src/index.ts";
 import type { Client, LogSpec } from "../../../../src/index.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";

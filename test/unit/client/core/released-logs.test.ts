@@ -9,7 +9,7 @@ import { runInNewContext } from "node:vm";
 import { credentials } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
-import { recentLogsMax } from "../../../../src/client/core/logs.ts";
+import { recentLogsMax } from "../../../../src/client/core/logs/logs.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { ConsumeBatchesRequest, LogClient } from "../../../../src/gen/log/v1/log.ts";
 import { Client, startNode } from "../../../../src/index.ts";

@@ -1,7 +1,7 @@
 /** Which calls are repeated, and what they report if they fail. */
 import { expect, test } from "vitest";
 
-import { readRules, withRetries } from "../../../../src/client/core/retries.ts";
+import { readRules, withRetries } from "../../../../src/client/core/servers/retries.ts";
 import type { ProglogError } from "../../../../src/common/errors.ts";
 import { refusal } from "../grpc/fake-cluster.ts";
 import { ManualClock } from "../manual-clock.ts";

@@ -1,7 +1,7 @@
 /** All logs and producers of a client share one limit, and none of them can keep the others out. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { SharedBuffer } from "../../../../src/client/core/shared-buffer.ts";
+import { SharedBuffer } from "../../../../src/client/core/appends/shared-buffer.ts";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";
 import { manualHttp, watch } from "../fetch/manual-http.ts";

@@ -1,7 +1,7 @@
 /** Callers share a look-up only if its answer can't be stale for any of them. */
 import { expect, test } from "vitest";
 
-import { SharedLookups } from "../../../../src/client/core/shared-lookups.ts";
+import { SharedLookups } from "../../../../src/client/core/calls/shared-lookups.ts";
 import { turns } from "../manual-clock.ts";
 
 test("a caller never joins a request that is already sent", async () => {

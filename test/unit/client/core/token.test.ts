@@ -1,7 +1,7 @@
 /** When a client asks its token callback for a token. */
 import { expect, test, vi } from "vitest";
 
-import { TokenSource } from "../../../../src/client/core/token.ts";
+import { TokenSource } from "../../../../src/client/core/servers/token.ts";
 import { ManualClock, turns } from "../manual-clock.ts";
 
 const { signal } = new AbortController();

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 
-import { UnreachedWarning } from "../../../../src/client/core/unreached-warning.ts";
+import { UnreachedWarning } from "../../../../src/client/core/servers/unreached-warning.ts";
 import { ManualClock } from "../manual-clock.ts";
 
 test.each([

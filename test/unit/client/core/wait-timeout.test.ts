@@ -1,7 +1,7 @@
 /** A consumer that waits too long for its next record ends, whenever the wait begins. */
 import { expect, test } from "vitest";
 
-import { ConsumerTimeout } from "../../../../src/client/core/wait-timeout.ts";
+import { ConsumerTimeout } from "../../../../src/client/core/consumers/wait-timeout.ts";
 import { manualClock } from "../../storage/simulated.ts";
 
 test("limits each wait, and not the time between them", () => {

@@ -1,7 +1,7 @@
 /** Consumers of the cursor `trips` on a simulated cluster, each with a client of its own. */
 import { onTestFinished } from "vitest";
 
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import type { BatchesOptions, LogSettings, ProglogError } from "../../../../src/index.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";
 import type { TestClient } from "../../../../src/testing/index.ts";

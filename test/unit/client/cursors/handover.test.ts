@@ -1,7 +1,7 @@
 /** How keys move between the consumers of a group, and how commits get through an outage. */
 import { expect, test } from "vitest";
 
-import type { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.ts";
+import type { CursorRecord } from "../../../../src/client/grpc/cursors/cursor-record.ts";
 import { groupWorld, range } from "./group-world.ts";
 
 /** A world in which minutes are cheap. */

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.ts";
-import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { LogLookup } from "../../../../src/client/core/calls/log-lookup.ts";
 import type { ErrorCode } from "../../../../src/common/errors.ts";
 import type { CursorMove, CursorRequest } from "../../../../src/common/api/log-description.ts";
 import { callsOf } from "../answers.ts";

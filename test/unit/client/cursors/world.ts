@@ -8,7 +8,7 @@ import { randomUUID } from "node:crypto";
 import { onTestFinished } from "vitest";
 
 import { InternalClient } from "../../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/support/process-keep-alive.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import { unlessAborted } from "../../../../src/common/abort.ts";
 import { sleep } from "../../../../src/common/clock.ts";

@@ -1,7 +1,7 @@
 /** What all calls over HTTP share: tries, deadlines, options and the platform. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { webClock, webRandom } from "../../../../src/client/core/web-system.ts";
+import { webClock, webRandom } from "../../../../src/client/core/support/web-system.ts";
 import type { HttpCallOptions, HttpClient } from "../../../../src/client/http.ts";
 import { turns } from "../manual-clock.ts";
 import { linesOf, manualHttp, shown, timestampMs, watch } from "./manual-http.ts";

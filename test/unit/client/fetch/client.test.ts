@@ -14,7 +14,7 @@ import type {
   HttpConsumeOptions,
   HttpRecord,
 } from "../../../../src/client/http.ts";
-import { webClock } from "../../../../src/client/core/web-system.ts";
+import { webClock } from "../../../../src/client/core/support/web-system.ts";
 import { startNode } from "../../../../src/index.ts";
 import type { RunningNode } from "../../../../src/index.ts";
 import { importsOf } from "../../../repo/tidy/layers.ts";

@@ -1,6 +1,6 @@
 /** Backlogs as the gRPC client makes them. */
 import { Backlog } from "../../../../src/client/core/appends/backlog.ts";
-import { SharedBuffer } from "../../../../src/client/core/shared-buffer.ts";
+import { SharedBuffer } from "../../../../src/client/core/appends/shared-buffer.ts";
 import { EncodedRecords } from "../../../../src/client/grpc/produce/encoded-records.ts";
 import type { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.ts";
 

@@ -3,7 +3,7 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { traceSourceOf, tracesOfCalls } from "../../../../src/client/core/active-trace.ts";
+import { traceSourceOf, tracesOfCalls } from "../../../../src/client/core/support/active-trace.ts";
 import {
   resolveClientOptions,
   resolveProducerLimits,

@@ -8,7 +8,7 @@ import { MessageChannel } from "node:worker_threads";
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { Client, InternalClient } from "../../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/support/process-keep-alive.ts";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.ts";
 import { HttpClient } from "../../../../src/client/http.ts";
 import type { ClientOptions } from "../../../../src/client/grpc/options.ts";

@@ -20,7 +20,7 @@ import { countRecords, decodeBatch } from "../../../../src/common/record.ts";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.ts";
 import { systemClock } from "../../../../src/common/system.ts";
 import type { ClusterStatus } from "../../../../src/common/api/cluster-status.ts";
-import type { ServerInfo } from "../../../../src/client/core/cluster-admin.ts";
+import type { ServerInfo } from "../../../../src/client/core/servers/servers.ts";
 import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.ts";
 import type {
   GetStatusRequest,

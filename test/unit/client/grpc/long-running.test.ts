@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client, InternalClient } from "../../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/support/process-keep-alive.ts";
 import type { ClientOptions } from "../../../../src/client/grpc/options.ts";
 import { systemClock } from "../../../../src/common/system.ts";
 import { GatewayWorld } from "../../gateway/gateway-world.ts";

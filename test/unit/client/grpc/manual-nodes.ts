@@ -9,7 +9,7 @@ import { onTestFinished } from "vitest";
 
 import { InternalClient } from "../../../../src/client/client.ts";
 import type { Client } from "../../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../../src/client/core/support/process-keep-alive.ts";
 import type { ClusterStatus } from "../../../../src/common/api/cluster-status.ts";
 import type {
   BatchesRequest,

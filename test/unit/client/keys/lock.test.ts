@@ -4,7 +4,7 @@ import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
 import { KeyStream } from "../../../../src/client/core/keys/key-stream.ts";
-import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { LogLookup } from "../../../../src/client/core/calls/log-lookup.ts";
 import { KeyLock } from "../../../../src/client/core/keys/key-lock.ts";
 import { callsOf } from "../answers.ts";
 import { ManualClock, turns } from "../manual-clock.ts";

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { Table } from "../../../../src/client/core/keys/table.ts";
-import type { Keyed } from "../../../../src/client/core/keys/table.ts";
+import type { Keyed } from "../../../../src/client/core/consumers/range.ts";
 import { systemRandom } from "../../../../src/common/system.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";
 import { ManualClock, turns } from "../manual-clock.ts";

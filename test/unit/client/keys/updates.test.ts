@@ -3,10 +3,10 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { conditionsOf, matchOf } from "../../../../src/client/core/keys/options.ts";
-import type { IfUnchanged } from "../../../../src/client/core/keys/options.ts";
+import { conditionsOf, matchOf } from "../../../../src/client/core/options/key-options.ts";
+import type { IfUnchanged } from "../../../../src/client/core/options/key-options.ts";
 import { KeyStream } from "../../../../src/client/core/keys/key-stream.ts";
-import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { LogLookup } from "../../../../src/client/core/calls/log-lookup.ts";
 import type { KeyUpdateOptions } from "../../../../src/client/core/keys/key-stream.ts";
 import { KeyLock } from "../../../../src/client/core/keys/key-lock.ts";
 import { sleep } from "../../../../src/common/clock.ts";

@@ -1,7 +1,7 @@
 /** A server that still answers, but slowly, gets longer tries instead of more of them. */
 import { expect, test, vi } from "vitest";
 
-import { readRules, withRetries } from "../../../../src/client/core/retries.ts";
+import { readRules, withRetries } from "../../../../src/client/core/servers/retries.ts";
 import { Health } from "../../../../src/client/core/servers/health.ts";
 import { sleep } from "../../../../src/common/clock.ts";
 import { ProglogError } from "../../../../src/common/errors.ts";

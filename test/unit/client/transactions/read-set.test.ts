@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 import { KeyLock } from "../../../../src/client/core/keys/key-lock.ts";
 import { onVersion } from "../../../../src/client/core/keys/key-stream.ts";
-import { LogLookup } from "../../../../src/client/core/log-lookup.ts";
+import { LogLookup } from "../../../../src/client/core/calls/log-lookup.ts";
 import { ReadSet } from "../../../../src/client/core/transactions/read-set.ts";
 import { callsOf } from "../answers.ts";
 import { ManualClock } from "../manual-clock.ts";

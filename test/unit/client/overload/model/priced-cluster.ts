@@ -3,7 +3,7 @@ import { credentials } from "@grpc/grpc-js";
 
 import { InternalClient } from "../../../../../src/client/client.ts";
 import type { Client } from "../../../../../src/client/client.ts";
-import { ProcessKeepAlive } from "../../../../../src/client/core/process-keep-alive.ts";
+import { ProcessKeepAlive } from "../../../../../src/client/core/support/process-keep-alive.ts";
 import { Channels } from "../../../../../src/client/grpc/channel.ts";
 import { present } from "../../../../../src/common/assert.ts";
 import { TestCluster } from "../../../../../src/testing/index.ts";

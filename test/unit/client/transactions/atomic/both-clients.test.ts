@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
 
-import { partsOf } from "../../../../../src/client/core/log-base.ts";
+import { partsOf } from "../../../../../src/client/core/logs/log-base.ts";
 import { HttpClient } from "../../../../../src/client/http.ts";
 import { json, startNode } from "../../../../../src/index.ts";
 import type { Client, EmbeddedNode } from "../../../../../src/index.ts";
