@@ -30,7 +30,7 @@ export function allowedCount(state: State, log: number, wantedCount: number): nu
   const topic = new Set([log, ...logTable.partitionsOf(logTable.firstPartitionOf(log))]);
   const leftCount = 2 * unfinishedMax - sum(counts.keys(), countedOf) - sum(topic, countedOf);
   const paidCount = Math.max(0, paidFor(log) - ownOf(log));
-  return Math.min(wantedCount, paidCount + Math.max(0, Math.floor(leftCount / 2)));
+  return Math.min(wantedCount, paidCount + Math.max(0, Math.ceil(leftCount / 2)));
 }
 
 /** The logs whose erasures continue in a log. */

@@ -176,4 +176,6 @@ test("the quota counts an erasure once, even if it continues in events and resul
   const full = { [jobs]: 100_000, [events]: 100_000, [results]: 100_000 };
   expect(allowed({ ...full, [results]: 0 }, results)).toBeGreaterThanOrEqual(100_000);
   expect([allowed(full, jobs), allowed(full, other)]).toEqual([0, 50_000]);
+  // The results come first, and must leave room for the last of their keys.
+  expect(allowed({ ...full, [jobs]: 99_999, [events]: 99_999 }, jobs)).toBe(1);
 });
