@@ -1,13 +1,12 @@
 /**
  * Durable functions on proglog's public API. Copy this file (see docs/guide/workflows.md).
- *
  * A run is one key of a log, the journal. Each record there is also a job that replays the function
  * from its start. A step is a job in its task's queue, and a timer is a delayed job. Both append
  * their result to the journal, in the commit that finishes them.
  */
 import { setImmediate } from "node:timers/promises";
 
-import { GiveUp, RetryAfter } from "proglog";
+import { GiveUp, ProglogError, RetryAfter } from "proglog";
 import type { AnyJob, Client, Milliseconds, QueueOptions, Transaction, WorkOptions } from "proglog";
 
 /** The function gets this error if a step has thrown `GiveUp`, or has used up its attempts. */
@@ -49,6 +48,11 @@ type Journal = readonly { offset: number; data: Entry }[];
 
 const endOf = (journal: Journal) => journal.map(({ data }) => data).find((e) => e.type === "end");
 const isRunning = (journal: Journal) => journal[0]?.data.type === "start" && !endOf(journal);
+/** Stops the run if a value can't be stored, because a retry would only repeat the work. */
+const giveUpIfInvalid = (error: unknown) => {
+  const code = error instanceof ProglogError && error.code;
+  throw code === "invalid-value" || code === "record-too-large" ? new GiveUp(String(error)) : error;
+};
 
 /** Runs the function against a journal. Returns its result, or the steps that it needs next. */
 async function replay<T extends Tasks>(flow: Flow<T, never>, journal: Journal) {
@@ -56,23 +60,22 @@ async function replay<T extends Tasks>(flow: Flow<T, never>, journal: Journal) {
   const asked = new Set<string>();
   const answers = new Map<string, PromiseWithResolvers<unknown>>();
   let unanswered = 0;
-  const answer = (name: string) => {
-    const known = answers.get(name);
-    if (known) return known;
-    const fresh = Promise.withResolvers();
-    answers.set(name, fresh);
-    unanswered += 1;
-    // This also handles the failure of a step that the function awaits later, or never.
-    void Promise.allSettled([fresh.promise]).then(() => (unanswered -= 1));
-    return fresh;
-  };
-  const call = (task: string, id: string, input: unknown, delayMs: Milliseconds = 0) => {
+  const answer = (name: string) =>
+    answers.getOrInsertComputed(name, () => {
+      const fresh = Promise.withResolvers();
+      unanswered += 1;
+      // This also handles the failure of a step that the function awaits later, or never.
+      void Promise.allSettled([fresh.promise]).then(() => (unanswered -= 1));
+      return fresh;
+    });
+  const call = (task: string, id: string, input: unknown, delayMs?: Milliseconds) => {
+    if (delayMs === undefined) throw new Error("sleep() needs an id and a duration.");
     if (wanted.has(id)) throw new Error(`Two steps have the id "${id}". Give each its own.`);
     wanted.set(id, { task, input: structuredClone(input), delayMs });
     return answer(`step ${id}`).promise as Promise<never>;
   };
   const steps: Steps<T> = {
-    call,
+    call: (task, id, input) => call(task, id, input, 0),
     sleep: (id, duration) => call("_timer", id, null, duration),
     receive: (name) => answer(`signal ${name}`).promise as Promise<never>,
   };
@@ -127,7 +130,6 @@ export class Workflow<T extends Tasks, Input> {
     });
   }
 
-  /** The queue of a task's steps. */
   queue(task: keyof T & string) {
     const found = this.#tasks.find(({ name }) => name === task);
     if (!found) throw new GiveUp(`The workflow has no task "${task}".`);
@@ -170,11 +172,9 @@ export class Workflow<T extends Tasks, Input> {
   /** A run's state, and its unfinished and dead jobs. Undefined if the run doesn't exist. */
   async status(run: string) {
     const jobs: { task: string; id?: string; state: string; error?: string | null }[] = [];
-    for await (const { state, error } of this.replays.jobs({ key: run }))
-      jobs.push({ task: "_replay", state, error });
-    for (const { name, queue } of this.#tasks) {
+    for (const { name, queue } of [{ name: "_replay", queue: this.replays }, ...this.#tasks]) {
       for await (const { data, state, error } of queue.jobs({ key: run }))
-        jobs.push({ task: name, ...(data && { id: data.id }), state, error });
+        jobs.push({ task: name, ...(data && "id" in data && { id: data.id }), state, error });
     }
     const { records } = await this.journal.stream(run).read();
     if (records[0]?.data.type !== "start") return undefined;
@@ -195,24 +195,22 @@ export class Workflow<T extends Tasks, Input> {
   work(options: WorkOptions<unknown> = {}) {
     const workers = this.#tasks.map(({ task, attempts, queue }) =>
       queue.work(async (job) => {
-        const { key: run = "", attempt, signal } = job;
-        const { id, input } = job.data;
+        const { key: run = "", data, attempt, signal } = job;
         let entry: Entry;
         try {
-          const value = await task.run(input as never, { run, id, signal });
-          entry = { type: "result", id, value };
+          const value = await task.run(data.input as never, { run, id: data.id, signal });
+          entry = { type: "result", id: data.id, value };
         } catch (error) {
           const isLast = error instanceof GiveUp || attempt >= attempts;
           if (!isLast || error instanceof RetryAfter || signal.aborted) throw error;
-          entry = { type: "failure", id, error: String(error) };
+          entry = { type: "failure", id: data.id, error: String(error) };
         }
-        await this.journal.produce(entry, { key: run, after: job });
+        await this.journal.produce(entry, { key: run, after: job }).catch(giveUpIfInvalid);
       }, options),
     );
     workers.push(this.replays.work(async (job) => this.#advance(job.key ?? "", job), options));
-    const close = async (how?: { graceMs: Milliseconds }) => {
-      await Promise.all(workers.map(async (worker) => worker.close(how)));
-    };
+    const close = async (how?: { graceMs: Milliseconds }) =>
+      void (await Promise.all(workers.map(async (worker) => worker.close(how))));
     return { close, [Symbol.asyncDispose]: async () => close() };
   }
 
@@ -229,7 +227,9 @@ export class Workflow<T extends Tasks, Input> {
       await this.journal.produce(entry, { key, after: job });
     } else if (next.length > 0) {
       // A commit's size is limited. Its record causes another replay, which adds further steps.
-      const batch = next.slice(0, 100);
+      let room = 500_000;
+      const fits = next.filter(([, step]) => (room -= JSON.stringify([step.input]).length) > 0);
+      const batch = next.slice(0, Math.min(100, fits.length || 1));
       const steps = batch.map(([id, { task }]) => ({ task, id }));
       const seen = records.at(-1)?.offset ?? -1;
       const write = (tx: Transaction) => {
@@ -237,7 +237,7 @@ export class Workflow<T extends Tasks, Input> {
           tx.add(this.queue(task), { id, input }, { key, delayMs });
         tx.produce(this.journal, { type: "asked", steps, seen }, { key });
       };
-      await this.#client.transaction(write, { after: job });
+      await this.#client.transaction(write, { after: job }).catch(giveUpIfInvalid);
     }
   }
 

@@ -190,6 +190,42 @@ test("a repeated id, or a wait for something else, stops the run", async () => {
   expect((await statusLater())?.jobs[0]?.error).toContain("awaits something other than steps");
 });
 
+test("a sleep without a duration stops the run, and doesn't end at once", async () => {
+  const { calls, deploy } = await start();
+  const { workflow, statusLater } = await deploy(async (steps) => {
+    await steps.sleep("wait", undefined as never);
+    await steps.call("echo", "after", "after");
+  });
+  await workflow.start("run", null);
+  expect((await statusLater())?.jobs[0]?.error).toContain("sleep() needs an id and a duration");
+  expect(calls).toEqual([]);
+});
+
+test("parallel steps start even if their inputs don't fit into one commit", async () => {
+  const { calls, deploy } = await start();
+  const { workflow, statusLater } = await deploy(async (steps) => {
+    const ids = Array.from({ length: 24 }, (_, nth) => String(nth));
+    await Promise.all(ids.map(async (id) => steps.call("echo", id, id.padEnd(200_000))));
+  });
+  await workflow.start("run", null);
+  expect(await statusLater()).toMatchObject({ state: "done" });
+  expect(calls).toHaveLength(24);
+});
+
+test("a result that can't be stored stops the run, and doesn't repeat its step", async () => {
+  const cluster = await newCluster(1);
+  const results = { large: "x".repeat(2 ** 21), odd: 1n };
+  const run = vi.fn((name: keyof typeof results) => results[name]);
+  const flow = new Workflow(cluster.client(), "flow", { get: { run } }, async (steps) =>
+    Promise.all([steps.call("get", "large", "large"), steps.call("get", "odd", "odd")]),
+  );
+  await flow.start("run", null);
+  flow.work(quiet);
+  await cluster.advance(60_000);
+  expect(run).toHaveBeenCalledTimes(2);
+  expect((await flow.status("run"))?.jobs).toMatchObject([{ state: "dead" }, { state: "dead" }]);
+});
+
 test("cancel() aborts a run's steps, and drops its timers", async () => {
   const signals: AbortSignal[] = [];
   const { cluster, calls, deploy } = await start(async (_, { signal }) => {
