@@ -6,7 +6,13 @@ import type { QueueSettings } from "../../../src/common/api/queues/queues.ts";
 import { ProglogError } from "../../../src/common/errors.ts";
 import { encodeRecords } from "../../../src/common/record.ts";
 import { Proposals } from "../../../src/replica/proposals.ts";
-import { encodeCommand, encodeSettings } from "../../../src/state-machine/command.ts";
+import {
+  decodeConditions,
+  decodeParts,
+  encodeCommand,
+  encodeSettings,
+  encodeWrites,
+} from "../../../src/state-machine/command.ts";
 import type { Append, Write } from "../../../src/state-machine/command.ts";
 import { StateMachine } from "../../../src/state-machine/state-machine.ts";
 import { tableKinds } from "../../../src/state-machine/table.ts";
@@ -70,7 +76,7 @@ async function start(format: number) {
     const remembered = producers.map(({ id, appends }) => JSON.stringify([id, appends])).sort();
     return { bodies, cursors, queues, remembered, position: machine.position };
   };
-  return { turn, kinds, state };
+  return { turn, kinds, state, machine };
 }
 
 test("atomic and plain appends, a cursor's move and a job's end share an entry", async () => {
@@ -99,6 +105,21 @@ test("with a member of the last release, an atomic append has an entry of its ow
   turn([appendOf(0, ["c"]), appendOf(2, ["d"]), pair, pair, appendOf(0, ["e"])]);
   const { records, logRecords, atomicRecords } = frameKinds;
   expect(kinds).toEqual([logRecords, atomicRecords, atomicRecords, records]);
+});
+
+test("before format 13, no block names its write, which the last release couldn't read", () => {
+  const writes = [0, 2].map((log) => appendOf(log, ["a"], { expectedOffset: 0 }));
+  const frame = encodeWrites(writes, { timestampMs: 5, format: 12 });
+  const parts = decodeParts(frame, readHeader(frame, 0)!);
+  const blocks = parts.flatMap(({ conditions }) => decodeConditions(conditions));
+  expect(blocks.map(({ of }) => of)).toEqual([undefined, undefined]);
+});
+
+test("before format 13, a producer's position counts all records of earlier parts", async () => {
+  const { turn, machine } = await start(12);
+  const producer = { id: "p/a", sequence: 0 };
+  turn([appendOf(0, ["a"]), appendOf(2, ["b"], { producer }), appendOf(0, ["c"])]);
+  expect(machine.capture().producers).toMatchObject([{ position: 11 }]);
 });
 
 const small = fc.nat(3);
