@@ -25,6 +25,11 @@ export class Contender<Invitation> {
   calls: readonly ReadCall[] = [];
   canJoin = true;
   canHost = true;
+  /**
+   * True if its function has waited. No group would wait for it, and its own turn would have to
+   * wait for that useless run, so it isn't invited.
+   */
+  hasWaited = false;
   /** Set while it waits for its keys, and has no invitation. */
   invite: ((invitation: Invitation) => void) | undefined;
   readonly #clock: Clock;
@@ -105,6 +110,16 @@ export class Contenders<Invitation> {
   }
 
   /**
+   * Called after a contender's function has run again. If it no longer waits, it has probably
+   * filled a cache, so the others at its keys get a new chance too.
+   */
+  noteRun(contender: Contender<Invitation>, hasWaited: boolean): void {
+    if (hasWaited || !contender.hasWaited) return;
+    for (const id of contender.updated)
+      for (const other of this.#byKey.get(id) ?? []) other.hasWaited = false;
+  }
+
+  /**
    * Returns the contenders that wait for any of these keys, and wouldn't overtake another at their
    * other keys.
    */
@@ -122,6 +137,6 @@ export class Contenders<Invitation> {
     };
     const isGuest = ({ invite, canJoin, calls, updated }: Contender<Invitation>): boolean =>
       invite !== undefined && canJoin && calls.length <= readsMax && updated.every(isFree);
-    return [...behind].filter(isGuest).slice(0, guestsMax);
+    return [...behind].filter((one) => !one.hasWaited && isGuest(one)).slice(0, guestsMax);
   }
 }

@@ -403,6 +403,22 @@ test.each([
   expect(runCount).toBe(5);
 });
 
+test("callers that wait only in their first run, as for a cache, share a commit", async () => {
+  const { cluster, client } = await simulated();
+  const log = client.log<number>("a", { create: { keys: true }, json: true });
+  await log.produce(0, { key });
+  const commits = vi.spyOn(AtomicProducer.prototype, "commit");
+  onTestFinished(() => commits.mockRestore());
+  let cached: Promise<void> | undefined;
+  const fn = async (tx: Transaction) => {
+    await (cached ??= cluster.clock.sleep(20));
+    tx.produce(log, ((await tx.last(log, key))?.data ?? 0) + 1, { key });
+  };
+  await Promise.all(range(50).map(async () => client.transaction(fn)));
+  expect((await log.stream(key).last())?.data).toBe(50);
+  expect(commits.mock.calls.length).toBeLessThan(10);
+});
+
 test("on a full disk, orders for one key are not applied, and their errors say why", async () => {
   const { cluster, client } = await simulated();
   const log = client.log<number>("a", { create: { keys: true }, json: true });
