@@ -226,6 +226,46 @@ test("a result that can't be stored stops the run, and doesn't repeat its step",
   expect((await flow.status("run"))?.jobs).toMatchObject([{ state: "dead" }, { state: "dead" }]);
 });
 
+test("a replay that commits after its job was retried adds no step", async () => {
+  const cluster = await newCluster(1);
+  const client = cluster.client();
+  const run = vi.fn((_: null) => null);
+  const flow = new Workflow(client, "flow", { get: { run } }, async (steps) => {
+    await steps.call("get", "one", null);
+    await steps.receive("go");
+  });
+  await flow.start("run", null);
+  const transaction = client.transaction.bind(client);
+  vi.spyOn(client, "transaction").mockImplementationOnce(async (...given) => {
+    await cluster.clock.sleep(20_000);
+    return transaction(...given);
+  });
+  flow.work({ ...quiet, timeoutMs: 1000 });
+  await cluster.advance(10_000);
+  expect(run).toHaveBeenCalledOnce();
+  await cluster.advance(20_000);
+  expect(run).toHaveBeenCalledOnce();
+});
+
+test("a step gets its input as it was at the call, and may postpone its last attempt", async () => {
+  const cluster = await newCluster(1);
+  const run = vi.fn((at: { page: number }) => at.page);
+  run.mockImplementationOnce(() => {
+    throw new RetryAfter(100);
+  });
+  const tasks = { read: { run, queue: { attempts: 1 } } };
+  const flow = new Workflow(cluster.client(), "flow", tasks, async (steps) => {
+    const at = { page: 1 };
+    const reading = steps.call("read", "one", at);
+    at.page = 2;
+    return reading;
+  });
+  flow.work(quiet);
+  await flow.start("run", null);
+  await cluster.advance(5000);
+  expect(await flow.status("run")).toMatchObject({ state: "done", value: 1 });
+});
+
 test("cancel() aborts a run's steps, and drops its timers", async () => {
   const signals: AbortSignal[] = [];
   const { cluster, calls, deploy } = await start(async (_, { signal }) => {
