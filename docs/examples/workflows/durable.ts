@@ -209,8 +209,9 @@ export class Workflow<T extends Tasks, Input> {
       }, options),
     );
     workers.push(this.replays.work(async (job) => this.#advance(job.key ?? "", job), options));
-    const close = async (how?: { graceMs: Milliseconds }) =>
-      void (await Promise.all(workers.map(async (worker) => worker.close(how))));
+    const close = async (how?: { graceMs: Milliseconds }) => {
+      await Promise.all(workers.map(async (worker) => worker.close(how)));
+    };
     return { close, [Symbol.asyncDispose]: async () => close() };
   }
 

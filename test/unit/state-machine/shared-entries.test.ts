@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
 
 import type { QueueSettings } from "../../../src/common/api/queues/queues.ts";
+import { present } from "../../../src/common/assert.ts";
 import { ProglogError } from "../../../src/common/errors.ts";
 import { encodeRecords } from "../../../src/common/record.ts";
 import { Proposals } from "../../../src/replica/proposals.ts";
@@ -110,7 +111,7 @@ test("with a member of the last release, an atomic append has an entry of its ow
 test("before format 13, no block names its write, which the last release couldn't read", () => {
   const writes = [0, 2].map((log) => appendOf(log, ["a"], { expectedOffset: 0 }));
   const frame = encodeWrites(writes, { timestampMs: 5, format: 12 });
-  const parts = decodeParts(frame, readHeader(frame, 0)!);
+  const parts = decodeParts(frame, present(readHeader(frame, 0), "it has a header"));
   const blocks = parts.flatMap(({ conditions }) => decodeConditions(conditions));
   expect(blocks.map(({ of }) => of)).toEqual([undefined, undefined]);
 });
@@ -142,7 +143,7 @@ function writeOf(
   const { isAtomic, logs, counts, expected, from, job } = given;
   const named = given.producer?.id === "k/c" ? { id: "k/c", sequence: 0 } : given.producer;
   const parts = logs.map((log, at) => {
-    const count = at === logs.length - 1 || !isAtomic ? 1 + counts[at]! : counts[at]!;
+    const count = at === logs.length - 1 || !isAtomic ? 1 + (counts[at] ?? 0) : (counts[at] ?? 0);
     return appendOf(log, Array<string>(count).fill(`${nth}.${at}`), {
       expectedOffset: expected[at],
       producer: count > 0 ? (named ?? undefined) : undefined,
@@ -151,22 +152,19 @@ function writeOf(
       job: at > 0 || job === undefined ? undefined : { queue: 1, offset: job, attempt: 1 },
     });
   });
-  return isAtomic ? { parts } : parts[0]!;
+  return isAtomic ? { parts } : present(parts[0], "it has a part");
 }
 
 test("writes that share an entry end as they would in an entry each", async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(anyWrite, { minLength: 2, maxLength: 16, size: "max" }),
-      async (all) => {
-        const writes = all.map(writeOf);
-        const shared = await start(13);
-        const apart = await start(12);
-        expect(shared.turn(writes)).toEqual(writes.flatMap((write) => apart.turn([write])));
-        expect(shared.kinds).toHaveLength(1);
-        expect(await shared.state()).toEqual(await apart.state());
-      },
-    ),
+    fc.property(fc.array(anyWrite, { minLength: 2, maxLength: 16, size: "max" }), async (all) => {
+      const writes = all.map(writeOf);
+      const shared = await start(13);
+      const apart = await start(12);
+      expect(shared.turn(writes)).toEqual(writes.flatMap((write) => apart.turn([write])));
+      expect(shared.kinds).toHaveLength(1);
+      expect(await shared.state()).toEqual(await apart.state());
+    }),
     { seed: 13, numRuns: 150 },
   );
 });
