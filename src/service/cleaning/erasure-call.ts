@@ -2,7 +2,7 @@
  * The steps that the erasure of a key (key-erasure.ts) and that of a prefix (prefix-erasure.ts)
  * share. Both only append tombstones and end jobs. The eraser does the rest.
  */
-import type { KeyMatch } from "../../common/api/keys/keys.ts";
+import type { KeyCondition, KeyMatch } from "../../common/api/keys/keys.ts";
 import { ProglogError } from "../../common/errors.ts";
 import { erasureTombstone } from "../../common/holes.ts";
 import type { Replica } from "../../replica/replica.ts";
@@ -11,7 +11,7 @@ import { keepsKeys } from "../keys/guard.ts";
 import { noLeaderError } from "../leader.ts";
 import type { ReplicatedLogs } from "../logs/replicated-logs.ts";
 import { ResultLog, resultLogsOf, resultsLeftIn } from "./erased-results.ts";
-import { KeyScan } from "./key-scan.ts";
+import { has, KeyScan } from "./key-scan.ts";
 import type { KeyScanParts } from "./key-scan.ts";
 
 /** One key, as its bytes, or all keys with a prefix. */
@@ -60,7 +60,7 @@ export class ErasureCall {
   }
 
   /** Appends a key's tombstone, which starts an erasure. */
-  async start(log: number, key: Buffer): Promise<ErasureRow> {
+  async start(log: number, key: Buffer, ifUnchanged?: KeyCondition[]): Promise<ErasureRow> {
     const { replica, logs, signal } = this.parts;
     // A later term must not continue the call, because its ticket has lapsed (tickets.ts).
     signal.throwIfAborted();
@@ -68,10 +68,37 @@ export class ErasureCall {
     this.#appendingCount += 1;
     const { offset, timestampMs: atMs } = await logs
       .records(log)
-      .produce({ records, hasDetails: true, erases: true, forwarded: true })
+      .produce({ records, hasDetails: true, erases: true, forwarded: true, ifUnchanged })
       .finally(() => (this.#appendingCount -= 1));
     this.#hasStarted = true;
     return replica.state.cleaning.erasuresOf(log).get(offset) ?? { log, offset, index: 0, atMs };
+  }
+
+  /**
+   * Like `start`, in a log of results. The tombstone must not cover a record that the scan hasn't
+   * seen, because that may be somebody else's.
+   *
+   * @returns Undefined if the key has such a record.
+   */
+  async startIfOwn(log: number, key: Buffer, scan: KeyScan): Promise<ErasureRow | undefined> {
+    const rawKey = key.toString("latin1");
+    // A log of events takes no conditions.
+    if (this.parts.replica.state.logTable.sourceOf(log) !== undefined) return this.start(log, key);
+    const newestOf = (): number | null => {
+      const { own = -1, tombstone = -1 } = scan.found.get(rawKey) ?? {};
+      return Math.max(own, tombstone) < 0 ? null : Math.max(own, tombstone);
+    };
+    for (let lastOffset = newestOf(); !has(scan.found.get(rawKey), "other");) {
+      try {
+        return await this.start(log, key, [{ key: key.toString(), lastOffset }]);
+      } catch (error) {
+        if (!(error instanceof ProglogError) || error.code !== "key-changed") throw error;
+        const actual = error.fields["lastOffset"];
+        lastOffset = typeof actual === "number" ? actual : null;
+        await scan.readOn();
+      }
+    }
+    return undefined;
   }
 
   scan(log: number, match: KeyMatch, more: Pick<KeyScanParts, "isOwn"> = {}): KeyScan {

@@ -8,12 +8,14 @@
  */
 import { isUtf8 } from "node:buffer";
 
+import { present } from "../../common/assert.ts";
 import { isHole } from "../../common/record.ts";
 import type { Replica } from "../../replica/replica.ts";
 import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
 import type { ResultLog } from "./erased-results.ts";
 import type { ErasureCall } from "./erasure-call.ts";
 import { has } from "./key-scan.ts";
+import type { KeyScan } from "./key-scan.ts";
 
 /** @param logs The log that the caller has named, and then the other partitions of its topic. */
 export async function eraseKey(
@@ -22,7 +24,8 @@ export async function eraseKey(
   key: Buffer,
 ): Promise<ErasureRow> {
   await Promise.all(others.map(async (other) => eraseIn(call, { log: other, key, path: [] })));
-  return eraseIn(call, { log: first, key, path: [] });
+  const row = await eraseIn(call, { log: first, key, path: [] });
+  return present(row, "only a log of results is left alone");
 }
 
 interface Target {
@@ -30,13 +33,17 @@ interface Target {
   readonly key: Buffer;
   /** The logs of jobs that have led to this one. */
   readonly path: readonly number[];
+  /** Only in a log of results: what the key has there. */
+  readonly scan?: KeyScan;
 }
 
-async function eraseIn(call: ErasureCall, target: Target): Promise<ErasureRow> {
-  const { log, key } = target;
+/** @returns Undefined if the key has got other records in a log of results, and so stays there. */
+async function eraseIn(call: ErasureCall, target: Target): Promise<ErasureRow | undefined> {
+  const { log, key, scan } = target;
   await eraseResults(call, target);
   for (;;) {
-    const row = await call.start(log, key);
+    const row = await (scan ? call.startIfOwn(log, key, scan) : call.start(log, key));
+    if (row === undefined) return undefined;
     // A job of the key may have finished meanwhile, and added a successor or a result.
     const hasSuccessors = await call.parts.queues.endErasedJobs(log, key, row.offset);
     const hasResults = await eraseResults(call, target, row.offset);
@@ -55,13 +62,13 @@ async function eraseResults(call: ErasureCall, target: Target, before?: number):
   if (!isUtf8(key)) return false;
   let hasErased = false;
   for (const results of call.resultLogsOf(log, path)) {
-    const { firstJob, hasOwn, isMixed } = await resultsOf(call, results, key);
+    const { scan, firstJob, hasOwn, isMixed } = await resultsOf(call, results, key);
     if (isMixed && hasOwn) call.leaveResultsIn(results);
     // Results that retention has deleted may still be in files, or in the copies of consumers.
     const isDue = before === undefined ? !results.isShared || hasOwn : hasOwn && firstJob < before;
     if (isMixed || !isDue) continue;
-    await eraseIn(call, { log: results.log, key, path });
-    hasErased = true;
+    if (await eraseIn(call, { log: results.log, key, path, scan })) hasErased = true;
+    else call.leaveResultsIn(results);
   }
   return hasErased;
 }
@@ -71,7 +78,7 @@ async function resultsOf(
   call: ErasureCall,
   results: ResultLog,
   key: Buffer,
-): Promise<{ firstJob: number; hasOwn: boolean; isMixed: boolean }> {
+): Promise<{ scan: KeyScan; firstJob: number; hasOwn: boolean; isMixed: boolean }> {
   let firstJob = Infinity;
   const isOwn = (rawKey: string, records: Buffer, position: number): boolean | "unknown" => {
     const job = results.jobOf(rawKey, records, position);
@@ -82,7 +89,7 @@ async function resultsOf(
   const scan = call.scan(results.log, { key: key.toString() }, { isOwn });
   await scan.readOn();
   const [found] = scan.found.values();
-  return { firstJob, hasOwn: has(found, "own"), isMixed: has(found, "other") };
+  return { scan, firstJob, hasOwn: has(found, "own"), isMixed: has(found, "other") };
 }
 
 /**

@@ -201,20 +201,21 @@ export class PrefixErasure {
         .slice(from, from + batch.countMax)
         .filter(([rawKey]) => (bytes += rawKey.length) <= batch.bytesMax);
       await budget.lane("searches").take(wanted.length * work.tombstone);
-      await results?.readOn();
       const some = wanted.slice(0, allowedCount(state, log, wanted.length));
       if (some.length === 0) throw this.#tooMany();
       const start = async ([rawKey, key]: [string, FoundKey]): Promise<void> => {
-        if (!has(key, "other")) key.tombstone = (await this.#start(log, rawKey)).offset;
+        key.tombstone = (await this.#start(log, rawKey, results))?.offset ?? key.tombstone;
       };
       await Promise.all(some.map(start));
       from += some.length;
     }
   }
 
-  async #start(log: number, rawKey: string): Promise<ErasureRow> {
-    const row = await this.#call.start(log, Buffer.from(rawKey, "latin1"));
-    this.#startedCount += 1;
+  async #start(log: number, rawKey: string, results?: KeyScan): Promise<ErasureRow | undefined> {
+    const call = this.#call;
+    const key = Buffer.from(rawKey, "latin1");
+    const row = await (results ? call.startIfOwn(log, key, results) : call.start(log, key));
+    if (row !== undefined) this.#startedCount += 1;
     this.#note(row, rawKey);
     return row;
   }

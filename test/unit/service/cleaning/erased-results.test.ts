@@ -61,6 +61,20 @@ describe.each(["key", "prefix"])("by %s", (kind) => {
     }
   });
 
+  test("leaves a record that another writer stores just before the tombstone", async () => {
+    const world = await startQueues();
+    const queue = world.work("users", "files");
+    for (let afterMs = 0; afterMs < 12; afterMs += 0.5) {
+      await world.logOf("files").erase(key);
+      await world.finish(queue);
+      const erasing = erase(world);
+      await world.cluster.advance(afterMs);
+      await Promise.all([erasing, world.logOf("files").produce("other", { key })]);
+      await world.cluster.advance(50);
+      expect(await world.textsOf("files"), `after ${afterMs} ms`).toContain("other");
+    }
+  });
+
   test("leaves a key that has other records there, and says so", async () => {
     const world = await startQueues();
     const [own, other] = [world.work("users", "files"), world.work("orders", "files")];
