@@ -80,13 +80,18 @@ async function resultsOf(
   key: Buffer,
 ): Promise<{ scan: KeyScan; firstJob: number; hasOwn: boolean; isMixed: boolean }> {
   let firstJob = Infinity;
+  let tombstone: number | undefined;
   const isOwn = (rawKey: string, records: Buffer, position: number): boolean | "unknown" => {
     const job = results.jobOf(rawKey, records, position);
     if (job === "unknown") return job;
+    // Results below a tombstone are erased already, even if they are still on disk.
+    const newest = scan.found.get(rawKey)?.tombstone;
+    if (newest !== tombstone) firstJob = Infinity;
+    tombstone = newest;
     firstJob = Math.min(firstJob, job ?? Infinity);
     return job !== undefined;
   };
-  const scan = call.scan(results.log, { key: key.toString() }, { isOwn });
+  const scan: KeyScan = call.scan(results.log, { key: key.toString() }, { isOwn });
   await scan.readOn();
   const [found] = scan.found.values();
   return { scan, firstJob, hasOwn: has(found, "own"), isMixed: has(found, "other") };
