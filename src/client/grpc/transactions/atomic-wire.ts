@@ -2,25 +2,26 @@
  * Encodes and sends the atomic appends of a client over gRPC.
  * core/transactions/atomic/atomic-producer.ts handles the retries.
  */
+import { bytesOfAtomic } from "../../../common/api/transactions/atomic.ts";
 import { decodeFrom, encodeRecords } from "../../../common/record.ts";
 import type { AtomicWire } from "../../core/transactions/atomic/atomic-producer.ts";
 import { CursorRecord } from "../cursors/cursor-record.ts";
 import { withDelay } from "../../core/options/delay.ts";
+import { overdueMs } from "../../core/servers/liveness-probe.ts";
 import type { ResolvedOptions } from "../options.ts";
 import { ConsumedRecord } from "../record.ts";
-import { AtomicRequests } from "./atomic-requests.ts";
 import { checkInput, contentOfInput } from "../produce/producer.ts";
+import { heldMsOf, lateAppend } from "../produce/stream-connection.ts";
 import type { GrpcTransport } from "../transport.ts";
 
 export function atomicOverGrpc(
-  transport: GrpcTransport,
-  { clock, traceparent, bufferedBytesMax }: ResolvedOptions,
+  { channels, servers }: GrpcTransport,
+  options: ResolvedOptions,
 ): AtomicWire<Uint8Array> {
-  const requests = new AtomicRequests(transport);
   return {
     encode(inputs, delay) {
       const contents = inputs.map((input) => contentOfInput(checkInput(input)));
-      const records = encodeRecords(withDelay(contents, delay, clock));
+      const records = encodeRecords(withDelay(contents, delay, options.clock));
       return { records, piece: records };
     },
     decode(piece) {
@@ -29,10 +30,23 @@ export function atomicOverGrpc(
       return new ConsumedRecord(decodeFrom({ offset: 0, timestampMs: 0, count: 1, records }, 0, 0));
     },
     join: (pieces) => Buffer.concat(pieces as Uint8Array[]),
-    send: (...asked) => requests.send(...asked),
+    send: (server, request, { signal, timeoutMs, deadlineMs, traceparent }) =>
+      servers.liveness.guard(
+        { server, kind: "append", patienceMs: overdueMs, heldMs: heldMsOf(bytesOfAtomic(request)) },
+        { signal, lateError: () => lateAppend(server) },
+        (guarded) =>
+          channels
+            .to(server)
+            .call("produceAtomic", request, {
+              timeoutMs,
+              deadlineMs,
+              traceparent,
+              signal: guarded,
+            }),
+      ),
     loopOf: (after) => CursorRecord.loopOf(after),
-    traceparent,
+    traceparent: options.traceparent,
     callsMax: 10_000,
-    bytesMax: bufferedBytesMax,
+    bytesMax: options.bufferedBytesMax,
   };
 }

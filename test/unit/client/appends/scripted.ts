@@ -102,9 +102,9 @@ function overGrpc(replies: readonly Reply[], options: Options = {}): Scripted {
       await call({ kind: "series", since: appends[0]?.since }, limits?.signal);
       return appends.map(() => ({ outcome: "applied", ...applied }));
     },
-    produceAtomics: async ({ calls }, limits) => {
-      await call({ kind: "atomic", since: calls[0]?.since }, limits?.signal);
-      return calls.map(() => ({ results: [], ...applied }));
+    produceAtomic: async ({ since }, limits) => {
+      await call({ kind: "atomic", since }, limits?.signal);
+      return { results: [], ...applied };
     },
   });
   return { ...state, client: nodes.client(options), clock: nodes.clock };

@@ -29,15 +29,15 @@ test.each(["never", "unknown", "applied"] as const)(
   async (type) => {
     const nodes = new ManualNodes();
     const outcome = vi.fn().mockResolvedValue({ type });
-    const produceAtomics = vi
+    const produceAtomic = vi
       .fn()
-      .mockResolvedValueOnce([refusal("outcome-unknown")])
-      .mockResolvedValue([refusal("key-changed")]);
+      .mockRejectedValueOnce(refusal("outcome-unknown"))
+      .mockRejectedValue(refusal("key-changed"));
     const findLog = vi.fn().mockResolvedValue({ id: 4, name: "a", keys: true });
     const read = vi
       .fn()
       .mockRejectedValue(refusal("offset-out-of-range", { fields: { endOffset: 0 } }));
-    nodes.calls = () => ({ outcome, produceAtomics, findLog, read });
+    nodes.calls = () => ({ outcome, produceAtomic, findLog, read });
     const client = nodes.client();
     const call = watch(
       client.produceAtomic([

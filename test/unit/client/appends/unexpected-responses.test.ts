@@ -27,8 +27,8 @@ test.each([
 
 test("an atomic append whose parts together are over 16 MiB isn't sent", async () => {
   const nodes = new ManualNodes();
-  const produceAtomics = vi.fn();
-  nodes.calls = () => ({ produceAtomics });
+  const produceAtomic = vi.fn();
+  nodes.calls = () => ({ produceAtomic });
   const client = nodes.client();
   const records = [Buffer.alloc((8 * 1024 + 32) * 1024)];
   const call = watch(
@@ -36,7 +36,7 @@ test("an atomic append whose parts together are over 16 MiB isn't sent", async (
   );
   await nodes.clock.advance(1);
   expect(call.end).toEqual(refusedWith("record-too-large", "16 MiB"));
-  expect(produceAtomics).not.toHaveBeenCalled();
+  expect(produceAtomic).not.toHaveBeenCalled();
 });
 
 test("a series that is under way stays in doubt if its stream is refused", async () => {

@@ -4,7 +4,6 @@ import { expect, test, vi } from "vitest";
 
 import { readKey } from "../../../../src/client/grpc/keys/reads.ts";
 import { resolveClientOptions } from "../../../../src/client/grpc/options.ts";
-import { AtomicRequests } from "../../../../src/client/grpc/transactions/atomic-requests.ts";
 import { GrpcTransport } from "../../../../src/client/grpc/transport.ts";
 import { Features } from "../../../../src/common/api/features.ts";
 import { fromServiceError, statusOfPage } from "../../../../src/wire/call-errors.ts";
@@ -18,7 +17,6 @@ function behindProxy(httpStatus: number) {
   const call = async (name: string) => {
     if (name === "status") return { clusterId: null, term: 1, members: [], leader: null };
     asked.push(name);
-    if (name === "produceAtomic") return "receipt";
     throw fromServiceError(
       Object.assign(new Error(), statusOfPage(httpStatus), { metadata: new Metadata() }),
     );
@@ -43,22 +41,6 @@ test.each([200, 401, 403, 404])(
     }
   },
 );
-
-test.each([
-  [403, "receipt", 2],
-  [500, expect.objectContaining({ outcome: "unknown" }), 1],
-])("after a page with %i, atomic appends travel alone", async (status, first, count) => {
-  const { clock, asked, transport } = behindProxy(status);
-  const requests = new AtomicRequests(transport);
-  for (const end of [first, "receipt"]) {
-    const sending = requests
-      .send("proxy.test:1", { parts: [] }, limits)
-      .catch((error: unknown) => error);
-    await clock.advance(1);
-    expect(await sending).toEqual(end);
-  }
-  expect(asked).toEqual(["produceAtomics", ...Array<string>(count).fill("produceAtomic")]);
-});
 
 test.each([
   [403, "permission-denied"],
