@@ -26,6 +26,8 @@ async function withResults() {
 
 test("a result outlasts the record of its job", async () => {
   const { cluster, client, log, textOf } = await withResults();
+  // With this record, the erasure leaves the key's results alone.
+  await client.log("results").produce("about somebody else", { key: "ada" });
   await log.erase("ada");
   await cluster.until(async () => (await log.read(1)).key === undefined);
   expect(await textOf(1)).toBe("b");
@@ -33,6 +35,13 @@ test("a result outlasts the record of its job", async () => {
   await cluster.advance(120_000);
   await expect(textOf(3)).rejects.toMatchObject({ code: "offset-trimmed" });
   expect([await textOf(1), await textOf(2)]).toEqual(["b", "c"]);
+});
+
+test("a result is erased with the key of its job", async () => {
+  const { cluster, log, textOf } = await withResults();
+  await log.erase("ada");
+  await cluster.until(async () => (await log.read(1)).key === undefined);
+  expect([await textOf(1), await textOf(2)]).toEqual([undefined, "c"]);
 });
 
 test("a search goes on where the leader says, until its time is over", async () => {
