@@ -11,6 +11,7 @@ const special: readonly (readonly [RegExp, readonly unknown[]])[] = [
   // A text travels as its bytes, and "earliest" as 0.
   [/^erase.request.key$/, [Buffer.from("key")]],
   [/^putQueue.request.from$/, [7, "latest"]],
+  [/^trimLog.request.before$/, [7, "latest", "2027-01-01T00:00:00.000Z"]],
   [/\.content.message$/, ["AQID"]],
   // Only dead jobs are selected by their error, and only finished ones have an outcome.
   [/^(list|change)Jobs.request.state$/, ["dead", "delayed"]],

@@ -168,7 +168,7 @@ test.each([
 });
 
 test.each([
-  ["logs ", ["list", "show", "create", "set", "compact", "accept-damage", "delete"]],
+  ["logs ", ["list", "show", "create", "set", "compact", "trim", "accept-damage", "delete"]],
   ["cursors s", ["set"]],
   ["--server a:1 members de", ["demote"]],
   ["--server a : 1 cursors --log = x d", ["delete"]],

@@ -137,7 +137,8 @@ test("at a busy node, appends that fail unsent are overloaded", async () => {
 test("atomic appends that have waited too long for a producer fail unsent", async () => {
   const { cluster, calls } = await start(1);
   await calls.atomic();
-  cluster.node("n1").slowDisk({ ms: 140 });
+  // A call waits for the commit under way and for its own, which take 280 ms together.
+  cluster.node("n1").slowDisk({ ms: 70 });
   const results = await Promise.allSettled(Array.from({ length: 500 }, calls.atomic));
   const errors = results.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
   expect(errors.length).toBeGreaterThan(100);

@@ -81,6 +81,7 @@ const needs: Readonly<Record<string, Right>> = {
   "delete /logs/{name}/schedules/{schedule}": "write",
   "post /logs/{name}/schedules/{schedule}/run": "write",
   "post /logs/{name}/compaction": "admin",
+  "post /logs/{name}/trim": "admin",
   "post /logs/{name}/series": "write",
   "post /logs/{name}/accept-damage": "admin",
   "post /logs/{name}/erasures": "admin",

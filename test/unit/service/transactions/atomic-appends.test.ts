@@ -266,20 +266,17 @@ test("a client refuses a check that undefined turns off", async () => {
   expect(await client.endOffset()).toBe(0);
 });
 
-test("calls of one turn share a request, but not their fate", async () => {
-  const { client, core } = await start();
-  const log = client.log("a");
-  await log.endOffset();
-  const requests = vi.spyOn(core().logs.atomic, "produceEach");
-  const terms = [{}, { expectedOffset: 9 }, { ifUnchanged: { 7: 3 } }, {}];
-  const calls = terms.map(async (own) => client.produceAtomic([{ log, records: ["v"], ...own }]));
-  expect(await Promise.allSettled(calls)).toMatchObject([
-    { value: { results: [{ offset: 0 }] } },
-    { reason: refusedWith("expected-offset-mismatch") },
-    { reason: { code: "key-changed", fields: { key: "7", log: "a", part: 0 } } },
-    { value: { results: [{ offset: 1 }] } },
+test("calls that share a request don't share their fate", async () => {
+  const { core, time } = await start();
+  const terms = [{}, { expectedOffset: 9 }, { ifUnchanged: [{ key: "7", lastOffset: 3 }] }, {}];
+  const calls = terms.map((own) => ({ parts: [{ ...write("a"), ...own }] }));
+  const answers = await time.wait(core().call("produceAtomics", { calls }, { scope: everyLog }));
+  expect(answers).toMatchObject([
+    { results: [{ offset: 0 }] },
+    refusedWith("expected-offset-mismatch"),
+    { code: "key-changed", fields: { key: "7", log: "a", part: 0 } },
+    { results: [{ offset: 1 }] },
   ]);
-  expect(requests).toHaveBeenCalledOnce();
   const scope = new LogScope([{ shown: "The shop", logs: ["a"] }]);
   const shared = { calls: [{ parts: [write("a")] }, { parts: both }] };
   await expect(core().call("produceAtomics", shared, { scope })).rejects.toEqual(
