@@ -6,8 +6,8 @@
  * throws, its reads were true together at some entry between its start and its end. A read
  * also shows the run's earlier writes to its key, whose offsets must be right after the commit.
  *
- * Bursts on one key make transactions share an entry. Within it, they must be
- * serializable in the order of their records.
+ * Transactions share entries, especially in bursts on one key. Within an entry, they must be
+ * serializable in an order that agrees with that of their records.
  */
 import type { Transaction } from "../../../src/client/core/transactions/transaction.ts";
 import type { ConsumedRecord } from "../../../src/client/grpc/record.ts";
@@ -96,7 +96,10 @@ export function transactions(scene: Scene, keys: readonly string[]): Feature {
       if (scene.world.plan.nodeCount === 1) await checkQuickerWriter(scene, program);
       return undefined;
     },
-    judge: () => sent.forEach((one) => judge(scene, one)),
+    judge() {
+      const momentsIn = serialMoments(scene, sent);
+      for (const one of sent) judge(scene, one, momentsIn);
+    },
   };
 }
 
@@ -183,7 +186,7 @@ function copyOffsets(records: readonly ConsumedRecord[], { offsets }: Run): void
   }
 }
 
-function judge(scene: Scene, { runs, shown, call }: Sent): void {
+function judge(scene: Scene, { runs, shown, call }: Sent, momentsIn: MomentsIn): void {
   const { world, ledger } = scene;
   world.count("runs of transactions", runs.length);
   world.count(`transactions ${call.error?.outcome ?? "answered"}`);
@@ -196,14 +199,12 @@ function judge(scene: Scene, { runs, shown, call }: Sent): void {
       if (run !== runs.at(-1) || !mayActAt(call, first.at)) violate("must not be applied");
       if (copies.length !== run.writes.length || copies.some(({ index }) => index !== first.index))
         violate("isn't one entry");
-      const order = writersIn(scene, first.index);
-      const before = order.slice(0, order.indexOf(writerOf(first.value)));
-      if (before.length > 0) world.count("transactions that shared a commit");
-      if (!isTrueAt(scene, run, { index: first.index, before }))
-        violate("has committed with stale reads");
+      const { length } = momentsIn(first.index);
+      if (length === 0) violate("is in an entry with stale reads, or with logs that disagree");
+      if (length > 1) world.count("transactions that shared a commit");
     } else if (run === call.answer?.value) {
       if (run.writes.length > 0) violate("is lost");
-      if (!momentsDuring(scene, call).some((moment) => isTrueAt(scene, run, moment)))
+      if (!momentsDuring(scene, call, momentsIn).some((moment) => isTrueAt(scene, run, moment)))
         violate("has read a state that never existed during the call");
     } else continue;
     const returned = run === call.answer?.value ? (shown.get(run) ?? []) : [];
@@ -230,35 +231,49 @@ function writerOf(value: string): string {
   return /^t\d+\.\d+/.exec(value)?.[0] ?? value;
 }
 
-/** The runs with records in an entry, in an order that agrees with both logs. */
-function writersIn({ ledger, world }: Scene, index: number): string[] {
-  let lists = logNames.map((name) =>
-    (ledger.liveLog(name)?.records ?? []).flatMap((one) =>
-      one.index === index ? writerOf(one.value) : [],
-    ),
-  );
-  const order: string[] = [];
-  while (lists.flat().length > 0) {
-    const heads = lists.flatMap((list) => list.slice(0, 1));
-    const ready = heads.filter((head) => lists.every((list) => list.indexOf(head) <= 0));
-    // If the logs leave the order open, it's the one in which the functions were called.
-    const [
-      next = world.violate("serializable", `the logs disagree on the order in entry ${index}`),
-    ] = ready.sort((one, other) => Number(one.split(".")[1]) - Number(other.split(".")[1]));
-    order.push(next);
-    lists = lists.map((list) => list.filter((one) => one !== next));
-  }
-  return order;
+type MomentsIn = (index: number) => readonly Moment[];
+
+/**
+ * For an entry, finds the moment after each run, in every order that agrees with both logs and in
+ * which all reads are true. Without such an order, the entry has no moments.
+ */
+function serialMoments(scene: Scene, sent: readonly Sent[]): MomentsIn {
+  const allRuns = sent.flatMap(({ runs }) => runs);
+  const runs = new Map(allRuns.map((run) => [writerOf(run.writes[0] ?? ""), run]));
+  const search = (index: number): Moment[] => {
+    const moments: Moment[] = [];
+    const known = new Map<string, boolean>();
+    const canFinish = (lists: string[][], before: string[]): boolean =>
+      known.getOrInsertComputed(lists.map(({ length }) => length).join(), () => {
+        const heads = new Set(lists.flatMap((list) => list.slice(0, 1)));
+        const possible = [...heads].filter((head) => {
+          const run = runs.get(head);
+          if (lists.some((list) => list.indexOf(head) > 0)) return false;
+          if (run !== undefined && !isTrueAt(scene, run, { index, before })) return false;
+          const rest = lists.map((list) => list.filter((one) => one !== head));
+          return canFinish(rest, [...before, head]);
+        });
+        const isPossible = heads.size === 0 || possible.length > 0;
+        if (isPossible && before.length > 0) moments.push({ index, before });
+        return isPossible;
+      });
+    const writersOf = (name: string): string[] =>
+      (scene.ledger.liveLog(name)?.records ?? []).flatMap((one) =>
+        one.index === index ? writerOf(one.value) : [],
+      );
+    canFinish(logNames.map(writersOf), []);
+    return moments;
+  };
+  const found = new Map<number, Moment[]>();
+  return (index) => found.getOrInsertComputed(index, search);
 }
 
 /** The moments whose states were current at some step of a call. */
-function momentsDuring(scene: Scene, { beganAt, endedAt }: Call): Moment[] {
+function momentsDuring(scene: Scene, { beganAt, endedAt }: Call, momentsIn: MomentsIn): Moment[] {
   const records = logNames.flatMap((name) => scene.ledger.liveLog(name)?.records ?? []);
   const earlier = records.filter(({ at }) => at < beganAt).map(({ index }) => index);
   const during = records.filter(({ at }) => at >= beganAt && at <= endedAt);
-  const within = [...new Set(during.map(({ index }) => index))].flatMap((index) =>
-    writersIn(scene, index).map((_, at, order) => ({ index, before: order.slice(0, at + 1) })),
-  );
+  const within = [...new Set(during.map(({ index }) => index))].flatMap(momentsIn);
   return [{ index: Math.max(0, ...earlier) + 1, before: [] }, ...within];
 }
 

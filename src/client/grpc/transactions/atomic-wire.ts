@@ -35,14 +35,12 @@ export function atomicOverGrpc(
         { server, kind: "append", patienceMs: overdueMs, heldMs: heldMsOf(bytesOfAtomic(request)) },
         { signal, lateError: () => lateAppend(server) },
         (guarded) =>
-          channels
-            .to(server)
-            .call("produceAtomic", request, {
-              timeoutMs,
-              deadlineMs,
-              traceparent,
-              signal: guarded,
-            }),
+          channels.to(server).call("produceAtomic", request, {
+            timeoutMs,
+            deadlineMs,
+            traceparent,
+            signal: guarded,
+          }),
       ),
     loopOf: (after) => CursorRecord.loopOf(after),
     traceparent: options.traceparent,
