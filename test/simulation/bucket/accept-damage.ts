@@ -38,12 +38,14 @@ export async function giveUp({
   const lost = lostSegments({ site: run.site, state: run.objects.state });
   for (const log of ledger.liveLogs()) {
     run.awaited = `accept-damage doesn't end in ${log.name}`;
-    await scribe.acceptDamage(log.name, { dryRun: true, force: true });
+    // The listed name of a first partition stands for its whole topic.
+    const name = log.name.includes("~") ? log.name : `${log.name}~0`;
+    await scribe.acceptDamage(name, { dryRun: true, force: true });
     if (givenUp.some((record) => record.log === log)) {
       world.violate("backup", `records of ${log.name} were given up unasked`);
     }
     const disturbing = disturb();
-    while (!(await scribe.acceptDamage(log.name, { force: true }))) await scribe.pause(100);
+    while (!(await scribe.acceptDamage(name, { force: true }))) await scribe.pause(100);
     await disturbing;
   }
   for (const { log, offset } of givenUp) {
