@@ -212,6 +212,13 @@ describe("offsets", () => {
     expect(await node.fetch()).toEqual(["7", "0"]);
   });
 
+  test("beyond the end of an empty log come back as they were sent", async () => {
+    await start();
+    await node.cursors.change({ log: "t~1", name: "g", type: "put", offset: 0 });
+    await node.commit(outside, [12, 8]);
+    expect(await node.fetch()).toEqual(["12", "8"]);
+  });
+
   test("commits and other new cursors stay within the limit together", async () => {
     await start();
     const commits = ["g", "h"].map(async (groupId) => node.commit({ ...outside, groupId }, [0, 0]));
