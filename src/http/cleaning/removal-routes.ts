@@ -89,7 +89,7 @@ const erase = jsonRoute({
   // The longest key has 65 535 bytes, and JSON may need six characters for each.
   bodyBytesMax: 512 * 1024,
   responses: { 202: { description: "It has started", content: json(started) } },
-  problems: [...changeProblems, "keys-not-kept", "overloaded"],
+  problems: [...changeProblems, "keys-not-kept", "overloaded", "data-damaged"],
   async answer(exchange, { key, keyPrefix, encoding, ...given }, log = "") {
     if (keyPrefix !== undefined) {
       if ((key ?? encoding) !== undefined)

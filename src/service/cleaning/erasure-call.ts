@@ -2,11 +2,13 @@
  * The steps that the erasure of a key (key-erasure.ts) and that of a prefix (prefix-erasure.ts)
  * share. Both only append tombstones and end jobs. The eraser does the rest.
  */
+import { lossAdvice } from "../../common/api/damage.ts";
 import type { KeyCondition, KeyMatch } from "../../common/api/keys/keys.ts";
 import { ProglogError } from "../../common/errors.ts";
 import { erasureTombstone } from "../../common/holes.ts";
 import type { Replica } from "../../replica/replica.ts";
 import type { ErasureRow } from "../../storage/checkpoint/rows.ts";
+import { DamageError } from "../../storage/damage.ts";
 import { keepsKeys } from "../keys/guard.ts";
 import { noLeaderError } from "../leader.ts";
 import type { ReplicatedLogs } from "../logs/replicated-logs.ts";
@@ -46,7 +48,7 @@ export class ErasureCall {
     try {
       return await steps();
     } catch (thrown) {
-      const cause = thrown === signal.reason ? noLeaderError(replica) : ProglogError.from(thrown);
+      const cause = thrown === signal.reason ? noLeaderError(replica) : errorOf(thrown);
       const { code, message, retryable } = cause;
       if (!this.#hasStarted && this.#appendingCount === 0) {
         if (cause.outcome === "unknown" || cause.outcome === "not_applied") throw cause;
@@ -126,4 +128,10 @@ export class ErasureCall {
   leaveResultsIn({ log }: ResultLog): void {
     this.remains.add(resultsLeftIn(this.parts.replica.state, log));
   }
+}
+
+function errorOf(cause: unknown): ProglogError {
+  if (!(cause instanceof DamageError)) return ProglogError.from(cause);
+  const detail = `A record that the erasure must read is damaged. Retry. ${lossAdvice}`;
+  return new ProglogError("data-damaged", detail, { cause });
 }

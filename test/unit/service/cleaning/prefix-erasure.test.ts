@@ -4,7 +4,8 @@ import { expect, test } from "vitest";
 import { wholeContentOf } from "../../../../src/common/api/whole-record.ts";
 import { encodeRecords } from "../../../../src/common/record.ts";
 import { allowedCount, unfinishedMax } from "../../../../src/service/cleaning/erasure-quota.ts";
-import { hourMs, start } from "./world.ts";
+import { segmentPath } from "../../../../src/storage/commit-log/segment.ts";
+import { diskOf, hourMs, start } from "./world.ts";
 
 type World = Awaited<ReturnType<typeof start>>;
 const keyPrefix = "acme-corp/";
@@ -44,6 +45,21 @@ test("a prefix that is longer than the index holds is compared whole", async () 
   const answer = await world.call("erasePrefix", { ...request, keyPrefix: `${long}a/` });
   await world.untilErased();
   expect([answer.keys, await world.read()]).toEqual([1, [`1:${long}b/1=2`, "2:stub"]]);
+});
+
+test("says that a record is damaged, and starts nothing", async () => {
+  const world = await start(settings, { nodes: 1 });
+  await world.add(...keysOf(2));
+  const node = world.cluster.node("n1");
+  await node.stop();
+  await node.restart();
+  await world.cluster.settle();
+  const [path = ""] = world.core().replica.logs.stateOf(world.id).segments.map(segmentPath);
+  diskOf(node).corrupt(path, diskOf(node).snapshotBytes(path)?.indexOf("secret") ?? -1, 1);
+  await expect(world.call("erasePrefix", request)).rejects.toMatchObject({
+    code: "data-damaged",
+    outcome: "not_applied",
+  });
 });
 
 test("finds the keys of trimmed records that are still in a file", async () => {
