@@ -59,15 +59,14 @@ async function replay<T extends Tasks>(flow: Flow<T, never>, journal: Journal) {
   const wanted = new Map<string, { task: string; input: unknown; delayMs: Milliseconds }>();
   const asked = new Set<string>();
   const answers = new Map<string, PromiseWithResolvers<unknown>>();
-  let unanswered = 0;
-  const answer = (name: string) =>
-    answers.getOrInsertComputed(name, () => {
-      const fresh = Promise.withResolvers();
-      unanswered += 1;
-      // This also handles the failure of a step that the function awaits later, or never.
-      void Promise.allSettled([fresh.promise]).then(() => (unanswered -= 1));
-      return fresh;
-    });
+  let answered = 0;
+  const answer = (name: string) => {
+    const one = answers.get(name) ?? Promise.withResolvers();
+    // This also handles the failure of a step that the function awaits later, or never.
+    if (!answers.has(name)) void Promise.allSettled([one.promise]).then(() => (answered += 1));
+    answers.set(name, one);
+    return one;
+  };
   const call = (task: string, id: string, input: unknown, delayMs?: Milliseconds) => {
     if (delayMs === undefined) throw new Error("sleep() needs an id and a duration.");
     if (wanted.has(id)) throw new Error(`Two steps have the id "${id}". Give each its own.`);
@@ -102,7 +101,8 @@ async function replay<T extends Tasks>(flow: Flow<T, never>, journal: Journal) {
     await setImmediate();
   }
   if (end?.status === "rejected") throw new GiveUp(String(end.reason), { cause: end.reason });
-  if (!end && unanswered === 0) throw new GiveUp("The function awaits something other than steps.");
+  if (!end && answered === answers.size)
+    throw new GiveUp("The function awaits something other than steps.");
   return { end, next: [...wanted].filter(([id]) => !asked.has(id)) };
 }
 

@@ -85,7 +85,7 @@ describe("wrong usage", () => {
     [["members", "remove"], "members remove needs a member's name or id."],
     [
       ["logs", "drop", "a"],
-      `Unknown action "drop" for logs; use list, show, create, set, compact, accept-damage or delete.`,
+      `Unknown action "drop" for logs; use list, show, create, set, compact, trim, accept-damage or delete.`,
     ],
     [["logs", "list", "a"], "logs list takes --prefix, not a name."],
     [["logs", "create"], "logs create needs the name of a log."],
