@@ -12,6 +12,22 @@ export const atomicMutants: readonly Mutant[] = [
       "const waiting = this.#waiting.filter((pending) => !pending.isDone).sort((one, other) => mainAppendOf(one.write).log - mainAppendOf(other.write).log);",
   },
   {
+    name: "atomic-calls-go-alone-after-an-unknown-outcome",
+    rule: "R-L19",
+    why: "calls are sent again one by one, although their shared append was applied",
+    file: "src/client/core/transactions/atomic/atomic-producer.ts",
+    find: "if (isStuck && (await fenceAtomic(parts, request, limits))) delivery.markFenced();",
+    replace: "if (delivery.unsureCount > 0) delivery.markFenced();",
+  },
+  {
+    name: "atomic-calls-share-their-offsets",
+    rule: "R-L19",
+    why: "each call of a shared append is told the offset of the first",
+    file: "src/client/core/writes/offers.ts",
+    find: "next.set(lookup, offset + count);",
+    replace: "",
+  },
+  {
     name: "atomic-part-is-checked-again",
     rule: "R-L19",
     why: "remembering one part evicts the producer of the next, which is then dropped alone",

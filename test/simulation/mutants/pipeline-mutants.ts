@@ -66,7 +66,7 @@ export const pipelineMutants: readonly Mutant[] = [
     needs: favoursChains,
     rule: "R-C6",
     why: "a call that gives up is told not_applied, although its shared append is under way",
-    file: "src/client/core/cursors/shared-moves.ts",
+    file: "src/client/core/writes/offers.ts",
     find: "for (const call of calls) call.delivery = delivery;",
     replace: "",
   },

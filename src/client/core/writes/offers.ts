@@ -1,12 +1,15 @@
 /**
  * Collects calls for a shared append: one atomic append that combines consecutive calls of a
- * consumer. shared-moves.ts sends it.
+ * consumer (cursors/shared-moves.ts), or of one turn (transactions/atomic/adjacent-calls.ts).
+ *
+ * Invariant: a call is sent separately only if no shared append that contains it can be applied.
  */
 import { atomicPartsMax } from "../../../common/api/transactions/atomic.ts";
 import type { AtomicReceipt } from "../../../common/api/transactions/atomic.ts";
 import type { CursorMove } from "../../../common/api/log-description.ts";
-import type { ProglogError } from "../../../common/errors.ts";
-import type { Delivery, unsent } from "./delivery.ts";
+import { ProglogError } from "../../../common/errors.ts";
+import type { Outcome } from "../../../common/errors.ts";
+import { Delivery, unsent } from "./delivery.ts";
 
 /** The fields of `LogLookup` that are used here. Importing that class would create a cycle. */
 interface OfferedLog {
@@ -49,7 +52,7 @@ export interface Offer {
 }
 
 /** The records of all calls for one log. */
-export interface SharedPart {
+interface SharedPart {
   readonly lookup: OfferedLog;
   readonly records: unknown[];
   count: number;
@@ -57,7 +60,7 @@ export interface SharedPart {
 
 export interface SharedAppend {
   readonly parts: readonly SharedPart[];
-  readonly cursor: CursorMove;
+  readonly cursor?: CursorMove;
   readonly delivery: Delivery;
   readonly calls: readonly Offer["call"][];
   /** Resolves when all calls have ended. */
@@ -89,5 +92,60 @@ export class Run {
     if (this.#logs.size > atomicPartsMax) return false;
     this.offers.push(offer);
     return true;
+  }
+
+  /** Sends the append, and settles its calls unless the outcome is `not_applied`. Never rejects. */
+  async send(
+    send: (joined: Omit<SharedAppend, "cursor" | "ended">) => Promise<AtomicReceipt>,
+  ): Promise<{ outcome: Outcome; error?: ProglogError }> {
+    const { offers } = this;
+    const delivery = new Delivery({ parts: [] });
+    const calls = offers.map(({ call }) => call);
+    for (const call of calls) call.delivery = delivery;
+    try {
+      const parts = partsOf(offers);
+      settleAll(offers, parts, await send({ parts, delivery, calls }));
+      return { outcome: "applied" };
+    } catch (thrown) {
+      const error = ProglogError.from(thrown);
+      if (delivery.mayBeApplied) {
+        for (const offer of offers) offer.settle(error);
+        return { outcome: "unknown", error };
+      }
+      for (const call of calls) call.delivery = unsent;
+      return { outcome: "not_applied", error };
+    }
+  }
+}
+
+function partsOf(offers: readonly Offer[]): SharedPart[] {
+  const parts = new Map<object, SharedPart>();
+  for (const offer of offers) {
+    for (const [nth, { lookup, count }] of offer.parts.entries()) {
+      const part = parts.get(lookup) ?? { lookup, records: [], count: 0 };
+      parts.set(lookup, part);
+      part.records.push(offer.recordsOf(nth));
+      part.count += count;
+    }
+  }
+  return [...parts.values()];
+}
+
+/** Resolves each call with the offsets of its own records. */
+function settleAll(
+  offers: readonly Offer[],
+  parts: readonly SharedPart[],
+  receipt: AtomicReceipt,
+): void {
+  const next = new Map(parts.map(({ lookup }, nth) => [lookup, receipt.results[nth]?.offset]));
+  for (const offer of offers) {
+    const results = offer.parts.map(({ lookup, count }) => {
+      const offset = next.get(lookup);
+      if (typeof offset !== "number")
+        throw new ProglogError("outcome-unknown", "The node didn't return the records' offsets.");
+      next.set(lookup, offset + count);
+      return { offset, count };
+    });
+    offer.settle({ results, timestampMs: receipt.timestampMs, duplicate: false });
   }
 }

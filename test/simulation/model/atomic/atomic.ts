@@ -41,6 +41,7 @@ export function atomic(scene: Scene): Feature {
   return {
     actions: {
       transfer: { weight: 60, isEssential: true, run: async (one) => bank.transfer(one) },
+      remarks: { weight: 20, isEssential: true, run: async (one) => bank.remarks(one) },
       remark: { weight: 45, isEssential: true, run: async (one) => bank.remark(one) },
     },
     prepare: async (program) => bank.open(program),
@@ -104,6 +105,19 @@ class Bank {
     const first = this.#remarkOf(program, log);
     if (program.random.chance(0.7)) await this.#scene.writes.send(program, first);
     else await this.#race(program, [first, this.#remarkOf(program, (log + 1) % 3)]);
+  }
+
+  /** Makes several calls without conditions in one turn, so that they share an append. */
+  async remarks(program: Program): Promise<void> {
+    if (!this.isOpen) return;
+    const { random } = program;
+    const send = async (): Promise<unknown> => {
+      const logs = random.pick([[0], [0, 1], [1, 0], [2, 1, 0]]);
+      const parts = logs.map((log) => this.#remarkOf(program, log));
+      const signal = random.chance(0.15) ? program.signalFor(random.between(0, 40)) : undefined;
+      return this.#send(program, parts, [], signal ? { signal } : {});
+    };
+    await Promise.all(Array.from({ length: random.integer(2, 6) }, send));
   }
 
   /** Sends remarks, and a transfer that arrives while they are under way. */

@@ -10,7 +10,8 @@ test("the first appends to a log share one lookup", async () => {
   const { client, next, requests } = manualHttp();
   const log = client.log("orders");
   watch(log.produce("x"));
-  for (let nth = 0; nth < 20; nth += 1) watch(client.produceAtomic([{ log, records: ["x"] }]));
+  for (let nth = 0; nth < 20; nth += 1)
+    watch(client.produceAtomic([{ log, records: ["x"], expectedOffset: nth }]));
   await (await next()).findLog(1);
   expect(requests.filter(({ line }) => line.includes("GET"))).toHaveLength(1);
   expect(requests).toHaveLength(22);

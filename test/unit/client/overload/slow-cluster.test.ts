@@ -19,6 +19,12 @@ async function start(nodes: number) {
     update: async () => log.stream(`k${count++}`).update(() => "x", options),
     last: async () => log.stream("k").last(options),
     atomic: async () => client.produceAtomic([{ log, records: ["x"] }], options),
+    keyed: async () =>
+      client.produceAtomic([{ log, records: ["x"] }], {
+        idempotencyKey: `k${count++}`,
+        ...options,
+      }),
+    large: async () => client.produceAtomic([{ log, records: Array(400).fill("x") }], options),
   };
   /** Starts 100 calls a second. @returns The errors. */
   const offer = async (call: () => Promise<unknown>, seconds: number) => {
@@ -134,13 +140,17 @@ test("at a busy node, appends that fail unsent are overloaded", async () => {
   expect(new Set(refused.map(({ code }) => code))).toEqual(new Set(["overloaded"]));
 });
 
-test("atomic appends that have waited too long for a producer fail unsent", async () => {
-  const { cluster, calls } = await start(1);
-  await calls.atomic();
-  // A call waits for the commit under way and for its own, which take 280 ms together.
-  cluster.node("n1").slowDisk({ ms: 70 });
-  const results = await Promise.allSettled(Array.from({ length: 500 }, calls.atomic));
-  const errors = results.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
-  expect(errors.length).toBeGreaterThan(100);
-  expect(errors.filter(({ outcome }) => outcome !== "not_applied")).toEqual([]);
-});
+// The large calls share appends in pairs.
+test.each(["keyed", "large"] as const)(
+  "%s atomic appends that have waited too long for a producer fail unsent",
+  async (kind) => {
+    const { cluster, calls } = await start(1);
+    await calls.atomic();
+    // A call waits for the commit under way and for its own, which take 280 ms together.
+    cluster.node("n1").slowDisk({ ms: 70 });
+    const results = await Promise.allSettled(Array.from({ length: 1000 }, calls[kind]));
+    const errors = results.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
+    expect(errors.length).toBeGreaterThan(100);
+    expect(errors.filter(({ outcome }) => outcome !== "not_applied")).toEqual([]);
+  },
+);

@@ -202,7 +202,8 @@ test("200 calls that overtake each other share 64 producers", async () => {
   const seen = vi.spyOn(core().logs.atomic, "produce");
   await client.produceAtomic(pair);
   cluster.network({ delayMs: [1, 20], reorders: true });
-  await Promise.all(Array.from({ length: 200 }, async () => client.produceAtomic(pair)));
+  const checked = [...pair, { log: client, records: [], expectedOffset: 0 }];
+  await Promise.all(Array.from({ length: 200 }, async () => client.produceAtomic(checked)));
   expect(new Set(seen.mock.calls.map(([{ producerId }]) => producerId)).size).toBe(64);
   expect(ends()).toEqual([201, 201, 0]);
 });

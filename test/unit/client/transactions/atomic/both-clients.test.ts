@@ -97,6 +97,24 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(await b.queue("q", { create: true }).job(2)).toMatchObject({ state: "delayed" });
   });
 
+  test("calls of one turn get their own offsets, and one that is refused fails alone", async () => {
+    const { client, names, a, b, both, source } = await start(kind);
+    await client.produceAtomic([...both, { log: source, records: ["s"] }]);
+    const send = async (text: string, logs = [a, b]) =>
+      client.produceAtomic(logs.map((log) => ({ log, records: [text, text] })));
+    const receipts = await Promise.all([send("1"), send("2", [b]), send("3", [b, a])]);
+    const offsets = receipts.map(({ results }) => results.map(({ offset }) => offset));
+    expect(offsets).toEqual([[1, 1], [3], [5, 3]]);
+    await (kind === "Client" ? http : node.client).deleteLog(names.source);
+    expect(await Promise.allSettled([send("4"), send("5", [a, source]), send("6")])).toMatchObject([
+      { status: "fulfilled" },
+      { reason: { code: "unknown-log", outcome: "not_applied", fields: { part: 1 } } },
+      { status: "fulfilled" },
+    ]);
+    const texts = (await all(node.client.log(names.a).consume())).map((record) => record.text());
+    expect(texts.toSorted().join("")).toBe("11334466a");
+  });
+
   test("a failed condition leaves the logs and the job as they were", async () => {
     const { client, names, source, both, ends } = await start(kind);
     await source.produce("job");
