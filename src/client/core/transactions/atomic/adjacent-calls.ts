@@ -46,9 +46,10 @@ export class AdjacentCalls {
     const { promise, resolve, reject } = Promise.withResolvers<AtomicReceipt>();
     const settle = (result: AtomicReceipt | ProglogError): void => {
       forget();
-      if (!(result instanceof ProglogError)) return resolve(result);
-      onUnknown(result);
-      reject(result);
+      if (result instanceof ProglogError) {
+        onUnknown(result);
+        reject(result);
+      } else resolve(result);
     };
     const gathered = this.#gather({ settle, ...terms });
     if (gathered === undefined) return sendAlone();
@@ -67,7 +68,10 @@ export class AdjacentCalls {
     const { run, results, fallbacks } = this.#open;
     this.#open = undefined;
     const separate = (): void => fallbacks.forEach((fallBack) => fallBack());
-    if (fallbacks.length === 1) return separate();
+    if (fallbacks.length === 1) {
+      separate();
+      return;
+    }
     const ended = Promise.allSettled(results);
     void run
       .send((joined) => this.#send({ ended, ...joined }))
