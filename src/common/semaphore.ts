@@ -61,19 +61,23 @@ export class Semaphore {
   }
 
   /**
-   * Runs `work` while holding one place. If one is free, the work starts before this call returns.
+   * Runs `work` while holding `count` places. If they are free, the work starts before this call returns.
    *
    * @param signal Aborts when nobody needs the work any more. Such work never starts.
    * @throws As `take`, and what the work throws.
    */
-  async run<Result>(signal: AbortSignal | undefined, work: () => Promise<Result>): Promise<Result> {
+  async run<Result>(
+    signal: AbortSignal | undefined,
+    work: () => Promise<Result>,
+    count = 1,
+  ): Promise<Result> {
     signal?.throwIfAborted();
-    if (!this.tryTake(1)) await this.take(1, signal);
+    if (!this.tryTake(count)) await this.take(count, signal);
     try {
       signal?.throwIfAborted();
       return await work();
     } finally {
-      this.give(1);
+      this.give(count);
     }
   }
 

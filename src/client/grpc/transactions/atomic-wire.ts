@@ -42,6 +42,7 @@ export function atomicOverGrpc(
             signal: guarded,
           }),
       ),
+    defer: (run) => options.clock.defer(run),
     loopOf: (after) => CursorRecord.loopOf(after),
     traceparent: options.traceparent,
     callsMax: 10_000,

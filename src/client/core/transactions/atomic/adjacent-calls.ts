@@ -30,12 +30,12 @@ interface Gathered {
 }
 
 export class AdjacentCalls {
-  readonly #clock: Pick<Clock, "defer">;
+  readonly #scheduler: Pick<Clock, "defer">;
   readonly #send: Send;
   #open: Gathered | undefined;
 
-  constructor(clock: Pick<Clock, "defer">, send: Send) {
-    this.#clock = clock;
+  constructor(scheduler: Pick<Clock, "defer">, send: Send) {
+    this.#scheduler = scheduler;
     this.#send = send;
   }
 
@@ -84,7 +84,7 @@ export class AdjacentCalls {
     this.flush();
     const run = new Run(Infinity);
     if (!run.add(offer)) return undefined;
-    this.#clock.defer(() => this.flush());
+    this.#scheduler.defer(() => this.flush());
     return (this.#open = { run, results: [], fallbacks: [] });
   }
 }

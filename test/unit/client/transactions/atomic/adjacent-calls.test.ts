@@ -99,3 +99,69 @@ test("a shared append is retried only while one of its calls waits", async () =>
   await cluster.advance(5000);
   expect(requests).toHaveBeenCalledTimes(length);
 });
+
+test("a call to a deleted log fails alone, even after a try without an answer", async () => {
+  const { cluster, client, send, texts } = await start(3);
+  const gone = client.log("gone", { create: true });
+  await gone.produce("x");
+  await cluster.client().deleteLog("gone");
+  cluster.leader()?.pause();
+  const doomed = async () => client.produceAtomic([{ log: gone, records: ["x"] }]);
+  expect(await Promise.allSettled([doomed(), send("1")])).toMatchObject([
+    { reason: { code: "unknown-log", outcome: "not_applied" } },
+    { status: "fulfilled" },
+  ]);
+  expect(await texts()).toBe("01");
+});
+
+test("calls aren't sent again if their shared append may have been applied", async () => {
+  const { send, produce, requests, texts } = await start();
+  requests
+    .mockImplementationOnce(async (...asked) => {
+      await produce(...asked);
+      throw new ProglogError("outcome-unknown", "The answer is lost.");
+    })
+    .mockRejectedValueOnce(new ProglogError("permission-denied", "The token has changed."));
+  const reason = { outcome: "unknown", message: expect.stringContaining("The token has changed.") };
+  expect(await Promise.allSettled([send("1"), send("2")])).toMatchObject([{ reason }, { reason }]);
+  expect(await texts()).toBe("012");
+});
+
+test("after a refusal of the shared append, each call has the outcome of its own tries", async () => {
+  const { send, requests } = await start();
+  requests
+    .mockRejectedValueOnce(new ProglogError("overloaded", "The node is busy."))
+    .mockReturnValue(new Promise(() => undefined));
+  const calls = ["1", "2"].map(async (text) => send(text, { timeoutMs: 500 }));
+  const reason = { outcome: "unknown" };
+  expect(await Promise.allSettled(calls)).toMatchObject([{ reason }, { reason }]);
+});
+
+test("a shared append has at most 100 logs", async () => {
+  const { client, requests } = await start();
+  const logs = Array.from({ length: 102 }, (_, nth) => client.log(`l${nth}`, { create: true }));
+  await Promise.all(logs.map(async (log) => log.produce("x")));
+  await Promise.all(logs.map(async (log) => client.produceAtomic([{ log, records: ["x"] }])));
+  expect(requests.mock.calls.map(([{ parts }]) => parts.length)).toEqual([100, 2]);
+});
+
+test("a single call is retried without being fenced", async () => {
+  const { send, requests } = await start();
+  const lost = new ProglogError("outcome-unknown", "The answer is lost.");
+  requests.mockRejectedValueOnce(lost).mockRejectedValueOnce(lost);
+  await send("1");
+  expect(requests.mock.calls.map(([{ sequence }]) => sequence)).toEqual([1, 1, 1]);
+});
+
+test("a burst has few bytes in flight, so that its tries don't time out on a slow link", async () => {
+  const { cluster, send, requests, counts } = await start();
+  requests.mockReturnValue(new Promise(() => undefined));
+  const stop = new AbortController();
+  const calls = Promise.allSettled(
+    Array.from({ length: 1000 }, async () => send("x".repeat(1000), { signal: stop.signal })),
+  );
+  await cluster.advance(500);
+  expect(counts()).toHaveLength(1);
+  stop.abort();
+  await calls;
+});

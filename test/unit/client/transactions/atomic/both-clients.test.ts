@@ -48,6 +48,17 @@ async function start(kind = "Client") {
   return { client, names, a, b, both, ends, source: client.log(names.source) };
 }
 
+test("HttpClient sends atomic appends although timers are fake", async () => {
+  const answer = { results: [{ offset: 0, count: 2 }], timestamp: new Date() };
+  const fetch = vi.fn<typeof globalThis.fetch>(async () => Response.json(answer));
+  await using client = new HttpClient({ servers: [`http://${node.httpAddr}`], fetch });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const send = async () => client.produceAtomic([{ log: client, records: ["x"] }]);
+  await Promise.all([send(), send()]);
+  expect(fetch.mock.calls.filter(([, init]) => init?.method === "POST")).toHaveLength(1);
+});
+
 describe.each(["Client", "HttpClient"])("%s", (kind) => {
   test("looks up many logs at once without a warning about listeners", async () => {
     const { client } = await start(kind);
