@@ -61,7 +61,7 @@ export class Semaphore {
   }
 
   /**
-   * Runs `work` while holding `count` places. If they are free, the work starts before this call returns.
+   * Runs `work` while holding `count` places. If they are free, the work starts at once.
    *
    * @param signal Aborts when nobody needs the work any more. Such work never starts.
    * @throws As `take`, and what the work throws.
