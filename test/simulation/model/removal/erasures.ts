@@ -162,7 +162,9 @@ export class Erasures {
     const records = [...gone, ...deleted.flatMap((each) => each.records)];
     const values = records.map(({ value }) => value);
     // The jobs' log has an event's key too, until its own erasure is done. That waits for this one.
-    const isKeyGone = state === "done" && ofKey.at(-1) === tombstone && !isEventLog(log);
+    // It also keeps the key of a result, if the call has failed between the two logs.
+    const isCopy = isEventLog(log) || hasKeyEarlier(ledger.liveLogs(), ofKey[0] ?? tombstone);
+    const isKeyGone = state === "done" && ofKey.at(-1) === tombstone && !isCopy;
     this.#traces.forbid(isKeyGone ? [...values, key] : values, tombstone);
     for (const node of world.nodes) {
       const trace = this.#traces.find(node, (each) => ledger.removals.isMemberSince(node.id, each));
@@ -277,4 +279,11 @@ function removeDamaged({ disk }: SimulatedNode): void {
   root.current.delete("damaged");
   root.durable.delete("damaged");
   root.pending = root.pending.filter(({ name }) => name !== "damaged");
+}
+
+/** True if another log has had the key of a record since before that record. */
+function hasKeyEarlier(logs: readonly TrueLog[], { log, key, index }: TrueRecord): boolean {
+  return logs.some(
+    (other) => other !== log && other.records.some((one) => one.key === key && one.index < index),
+  );
 }
