@@ -386,15 +386,20 @@ export class Holders {
     if (row === undefined || worker.leaseMsMax < Infinity) return;
     const who = { queue: queue.queue, worker: worker.id };
     worker.leaseMsMax = queue.settings.leaseMs;
-    const noted = [...queue.noted]
-      .filter(([, note]) => note.worker === worker.id)
-      .map(([offset, { lease }]) => [offset, lease] as const);
+    // The leave deletes the worker's notes, even those that are still under way.
+    const notes = new Map<number, string>();
+    for (const [offset, note] of queue.noted)
+      if (note.worker === worker.id) notes.set(offset, note.lease);
+    for (const { offset, text, isNoted } of worker.leases.values())
+      if (isNoted) notes.set(offset, text);
+    const noted = [...notes];
     // With weight 0, these share the leave's entry, so no leader sees the row or its notes missing.
     await Promise.allSettled([
       change({ type: "leave", ...who }, 1),
       change({ type: "join", ...who, name: row.name }, 0),
       noted.length > 0 && change({ type: "note", ...who, noted }, 0),
     ]);
+    this.mayHaveStaleNotes = true;
     worker.leaseMsMax = Infinity;
   }
 }

@@ -73,6 +73,8 @@ export interface Lease extends LeaseName, ReadJob {
   isUnsent?: boolean;
   /** By the cluster's time. Missing if an earlier leader gave the lease. */
   startedAtMs?: number;
+  /** True once this leader has proposed its note, which the table may not have yet. */
+  isNoted?: boolean;
   /** True if it was rebuilt from a note, because its worker was lost together with the leader. */
   isLost?: boolean;
   /**

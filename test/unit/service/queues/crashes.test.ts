@@ -95,6 +95,18 @@ test("a suspect stays one when its attempt is interrupted", async () => {
   expect(job).toMatchObject({ state: "retry", attempts: 1, error: crashError });
 });
 
+test("a note that is under way survives a lower leaseMs", async () => {
+  const world = await start({ ...quick, leaseMs: 60_000 });
+  await world.take("x");
+  await world.add([null, { "proglog-attempts": "1" }]);
+  world.cluster.leader()?.slowDisk({ ms: 20 });
+  await world.set(quick);
+  expect(await world.take("x")).toEqual(["0/1"]);
+  await world.cluster.advance(300);
+  await crash(world);
+  expect(await world.take("y")).toEqual([]);
+});
+
 test("an only attempt stays noted when its queue's leaseMs is lowered", async () => {
   const world = await start({ leaseMs: 1100, attempts: 1 });
   await world.add(null);
