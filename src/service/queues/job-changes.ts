@@ -70,15 +70,22 @@ async function changeBelow(change: Change, selection: Selection, to: number): Pr
   const { state } = selection;
   // Cancelling a dead job releases its key, so the jobs behind it must be cancelled first.
   const keepsDead = state === "any" && queue.settings.order === "strict";
-  for await (const selected of selectJobs(dispatcher, selection, { from: 0, to })) {
-    const offsets = inState(dispatcher, selection, selected).filter(
-      (offset) => !(keepsDead && queue.jobs.isDead(offset)),
-    );
+  const dead: number[][] = [];
+  const apply = async (offsets: readonly number[]): Promise<void> => {
     if (action === "erase") change.count += await backlog.cancel(offsets, "erased");
     else if (state !== "dead" && state !== "delayed") change.count += await backlog.cancel(offsets);
     else change.count += await backlog.changeParked(action, state === "dead", offsets);
+  };
+  for await (const selected of selectJobs(dispatcher, selection, { from: 0, to })) {
+    const { now = [], later } = Object.groupBy(
+      inState(dispatcher, selection, selected),
+      (offset) => (keepsDead && queue.jobs.isDead(offset) ? "later" : "now"),
+    );
+    if (later !== undefined) dead.push(later);
+    await apply(now);
   }
-  if (keepsDead) await changeBelow(change, { ...selection, state: "dead" }, to);
+  // These are cancelled even if somebody has retried them meanwhile.
+  for (const offsets of dead) await apply(offsets);
 }
 
 /**

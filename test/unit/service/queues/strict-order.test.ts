@@ -210,6 +210,19 @@ test("retention by size releases the jobs behind a dead one that it deletes", as
   expect(await drain(world)).toEqual(["1/1", "2/1", "3/1"]);
 });
 
+test("a cancellation ends a dead job that is retried meanwhile", async () => {
+  const world = await start(strict);
+  await block(world, "a", "a");
+  const { replica } = world.core();
+  const queue = replica.state.queues.all()[0]?.queue ?? 0;
+  world.cluster.leader()?.slowDisk({ ms: 100 });
+  const cancelling = world.queues().changeJobs({ ...named, state: "any", action: "drop" });
+  await world.cluster.advance(10);
+  await world.run(replica.change("queues", { type: "run", queue, isDead: true, offsets: [0] }));
+  await world.run(cancelling);
+  expect(await drain(world)).toEqual([]);
+});
+
 test("a job that is cancelled just before it would be blocked stays cancelled", async () => {
   const world = await start(strict);
   await block(world, "a");
