@@ -388,8 +388,10 @@ export class Holders {
     worker.leaseMsMax = queue.settings.leaseMs;
     // The leave deletes the worker's notes, even those that are still under way.
     const notes = new Map<number, string>();
-    for (const [offset, note] of queue.noted)
-      if (note.worker === worker.id) notes.set(offset, note.lease);
+    for (const [offset, { worker: id, lease }] of queue.noted) {
+      const isCurrent = (this.leases.get(offset)?.text ?? lease) === lease;
+      if (id === worker.id && isCurrent) notes.set(offset, lease);
+    }
     for (const { offset, text, isNoted } of worker.leases.values())
       if (isNoted) notes.set(offset, text);
     const noted = [...notes];

@@ -107,6 +107,24 @@ test("a note that is under way survives a lower leaseMs", async () => {
   expect(await world.take("y")).toEqual([]);
 });
 
+test("a lower leaseMs doesn't bring back the note of a job that another worker has now", async () => {
+  const world = await start({ ...quick, leaseMs: 60_000, attempts: 1 });
+  await world.take("y");
+  await world.add(null);
+  expect(await world.take("x")).toEqual(["0/1"]);
+  await world.set(quick);
+  const taking = world.queues().take({ ...named, worker: "y", max: 1, waitMs: 5000 });
+  // The leader looks at the rows once in each leaseMs, and so does that while y's note is written.
+  await world.cluster.advance(900);
+  world.cluster.leader()?.slowDisk({ ms: 100 });
+  expect(await world.take("x", { holding: [] })).toEqual([]);
+  expect((await world.run(taking)).jobs).toHaveLength(1);
+  await world.cluster.advance(600);
+  expect(world.core().replica.state.queues.all()[0]?.noted.get(0)?.worker).toBe("y");
+  await crash(world);
+  expect(await world.take("z")).toEqual([]);
+});
+
 test("an only attempt stays noted when its queue's leaseMs is lowered", async () => {
   const world = await start({ leaseMs: 1100, attempts: 1 });
   await world.add(null);
