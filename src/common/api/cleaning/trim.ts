@@ -23,7 +23,7 @@ export interface TrimRequest {
   readonly force?: boolean | undefined;
 }
 
-/** What a trim has done. The counts leave out an earlier try whose answer was lost. */
+/** The result of a trim. The counts leave out an earlier try whose answer was lost. */
 export interface Trim {
   /** The log's first offset after the trim. */
   readonly startOffset: number;
