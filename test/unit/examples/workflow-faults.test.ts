@@ -90,7 +90,9 @@ test.each(seeds)("each step has one result, and each race one winner (seed %i)",
       },
       publish: async (_file, text) => void published.add(text),
     });
-    const imports = openImports(cluster.client({ deliveryTimeoutMs: 120_000 }), {} as Services);
+    // `send()` reads before it appends, and both must outlast an outage.
+    const patience = { deliveryTimeoutMs: 120_000, readTimeoutMs: 120_000 };
+    const imports = openImports(cluster.client(patience), {} as Services);
     await imports.start(run, { file: "report.pdf", pageCount: 200 });
     for (let count = 0; count < 4; count += 1) await fault();
     await cluster.until(() => askedMs < Infinity, { timeoutMs: 600_000 });
