@@ -9,14 +9,14 @@
 import { ProglogError } from "../common/errors.ts";
 import type { Random } from "../common/random.ts";
 
-interface Waiting {
-  readonly resolve: () => void;
-  readonly reject: (error: Error) => void;
+/** The reads of one turn. They share their promise. */
+interface Group extends PromiseWithResolvers<undefined> {
+  count: number;
 }
 
 interface Confirmed {
   readonly index: number;
-  readonly waiting: readonly Waiting[];
+  readonly group: Group;
 }
 
 /** Maximum number of waiting reads. A read counts until it ends, even if the caller gives up. */
@@ -25,8 +25,8 @@ const waitingCountMax = 16_384;
 export class Reads {
   #count = 0;
   #nextId: number;
-  #gathered: Waiting[] = [];
-  readonly #asked = new Map<number, Waiting[]>();
+  #gathered: Group | undefined;
+  readonly #asked = new Map<number, Group>();
   /** Reads that the leader has confirmed at an index that isn't applied yet, oldest first. */
   #confirmed: Confirmed[] = [];
 
@@ -42,21 +42,19 @@ export class Reads {
    * @param first Called for the first read of a turn. It must arrange for `take` to be called.
    * @throws ProglogError cannot-confirm
    */
-  async wait(first: () => void): Promise<void> {
-    if (this.#count >= waitingCountMax) throw cannotConfirm();
+  wait(first: () => void): Promise<void> {
+    if (this.#count >= waitingCountMax) return Promise.reject(cannotConfirm());
+    const group = (this.#gathered ??= { count: 0, ...Promise.withResolvers<undefined>() });
     this.#count += 1;
-    try {
-      await this.#waitForAnswer(first);
-    } finally {
-      this.#count -= 1;
-    }
+    group.count += 1;
+    if (group.count === 1) first();
+    return group.promise;
   }
 
-  #waitForAnswer(first: () => void): Promise<void> {
-    return new Promise<void>((resolve, reject) => {
-      this.#gathered.push({ resolve, reject });
-      if (this.#gathered.length === 1) first();
-    });
+  #end(group: Group | undefined, error?: Error): void {
+    this.#count -= group?.count ?? 0;
+    if (error === undefined) group?.resolve(undefined);
+    else group?.reject(error);
   }
 
   /**
@@ -64,11 +62,11 @@ export class Reads {
    * none.
    */
   take(): number | undefined {
-    if (this.#gathered.length === 0) return undefined;
+    if (this.#gathered === undefined) return undefined;
     const readId = this.#nextId;
     this.#nextId += 1;
     this.#asked.set(readId, this.#gathered);
-    this.#gathered = [];
+    this.#gathered = undefined;
     return readId;
   }
 
@@ -76,17 +74,16 @@ export class Reads {
    * Called with the leader's ReadIndex. The reads resolve once this node has applied that index.
    */
   ready(readId: number, index: number, appliedIndex: number): void {
-    const waiting = this.#asked.get(readId);
-    if (waiting === undefined) return;
+    const group = this.#asked.get(readId);
+    if (group === undefined) return;
     this.#asked.delete(readId);
-    this.#confirmed.push({ index, waiting });
+    this.#confirmed.push({ index, group });
     this.applied(appliedIndex);
   }
 
   rejected(readId: number): void {
-    const waiting = this.#asked.get(readId);
+    this.#end(this.#asked.get(readId), cannotConfirm());
     this.#asked.delete(readId);
-    for (const { reject } of waiting ?? []) reject(cannotConfirm());
   }
 
   applied(appliedIndex: number): void {
@@ -94,7 +91,7 @@ export class Reads {
     const left: Confirmed[] = [];
     for (const read of this.#confirmed) {
       if (read.index > appliedIndex) left.push(read);
-      else for (const { resolve } of read.waiting) resolve();
+      else this.#end(read.group);
     }
     this.#confirmed = left;
   }
@@ -103,12 +100,12 @@ export class Reads {
     const groups = [
       this.#gathered,
       ...this.#asked.values(),
-      ...this.#confirmed.map((read) => read.waiting),
+      ...this.#confirmed.map((read) => read.group),
     ];
-    this.#gathered = [];
+    this.#gathered = undefined;
     this.#asked.clear();
     this.#confirmed = [];
-    for (const waiting of groups) for (const { reject } of waiting) reject(cannotConfirm());
+    for (const group of groups) this.#end(group, cannotConfirm());
   }
 }
 

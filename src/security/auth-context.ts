@@ -36,6 +36,7 @@ interface Requirements {
   readonly takesRequests?: boolean;
 }
 
+const noEvent = { operation: "" };
 const allPermissions = new Permissions([anonymousGrant]);
 const noPermissions = new Permissions(
   new ProglogError("unauthenticated", "The caller hasn't been authenticated yet."),
@@ -44,10 +45,9 @@ const noPermissions = new Permissions(
 const quotaDivisor = 10;
 
 export class AuthContext {
-  /** The audit event for the current request, with the details that are known so far. */
-  auditEvent: AuditEvent = { operation: "" };
   /** Called once, when the context is revoked. */
   onRevoked: ((reason: ProglogError) => void) | undefined;
+  #auditEvent: AuditEvent | (() => AuditEvent) = noEvent;
   readonly #services: AuthServices;
   readonly #protocol: Principal["protocol"];
   readonly #address: () => string;
@@ -68,6 +68,16 @@ export class AuthContext {
     this.#protocol = protocol;
     this.#address = address;
     this.#permissions = services.access === undefined ? allPermissions : noPermissions;
+  }
+
+  /** The audit event for the current request, with the details that are known so far. */
+  get auditEvent(): AuditEvent {
+    return typeof this.#auditEvent === "function" ? this.#auditEvent() : this.#auditEvent;
+  }
+
+  /** Few events are ever written, so a function can stand for one. */
+  set auditEvent(event: AuditEvent | (() => AuditEvent)) {
+    this.#auditEvent = event;
   }
 
   get permissions(): Permissions {
@@ -142,7 +152,7 @@ export class AuthContext {
   }
 
   /** With `enforce: false`, audits the first check that would fail if the rules were enforced. */
-  rehearse(check: (permissions: Permissions) => void, event = this.auditEvent): void {
+  rehearse(check: (permissions: Permissions) => void, event?: AuditEvent): void {
     const { ifEnforced } = this.#permissions;
     if (ifEnforced === undefined || this.#hasUnenforcedRefusal) return;
     try {
@@ -150,7 +160,8 @@ export class AuthContext {
     } catch (error) {
       if (!(error instanceof ProglogError)) throw error;
       this.#hasUnenforcedRefusal = isRefusal(error.code);
-      if (this.#hasUnenforcedRefusal) this.note(event, unenforcedPrefix + error.code, "trial");
+      if (this.#hasUnenforcedRefusal)
+        this.note(event ?? this.auditEvent, unenforcedPrefix + error.code, "trial");
     }
   }
 
@@ -211,7 +222,7 @@ export class AuthContext {
 
   /** Runs an operation, and records it in the audit trail if it belongs there. */
   run<N extends Name, T>(name: N, request: In<N>, work: () => Promise<T>): Promise<T> {
-    this.auditEvent = auditEventOf(name, request);
+    this.auditEvent = () => auditEventOf(name, request);
     return isAudited(name, request) ? this.audited(work) : work();
   }
 

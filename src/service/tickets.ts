@@ -107,10 +107,7 @@ export class Tickets {
    *
    * @throws ProglogError `ticket-outdated`; what `run` throws.
    */
-  async inOrder<N extends Name>(
-    call: TicketedChange<N>,
-    run: () => Promise<Out<N>>,
-  ): Promise<Out<N>> {
+  inOrder<N extends Name>(call: TicketedChange<N>, run: () => Promise<Out<N>>): Promise<Out<N>> {
     const { name, request, signal } = call;
     const subject = subjectOf(name, request);
     const given = ticketOf(request);

@@ -109,8 +109,7 @@ export function admit(
   { path, requestStream }: { readonly path: string; readonly requestStream: boolean },
 ): LogScope | ProglogError {
   const right = methodRights[path] ?? "node";
-  const method = methodOf(path);
-  auth.auditEvent = { operation: method.charAt(0).toLowerCase() + method.slice(1) };
+  auth.auditEvent = () => ({ operation: methodOf(path).replace(/./, (one) => one.toLowerCase()) });
   try {
     auth.check((permissions) => checkMethod(permissions, path, right));
     auth.watch({ rights: [right], takesRequests: requestStream });

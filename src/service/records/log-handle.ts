@@ -149,20 +149,31 @@ export class LogHandle {
   async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
     this.#replica.outvotedMembers.check();
     const confirming = span?.start("confirmed");
-    if (signal?.aborted !== true) {
-      const timeoutMs = this.#parts.options.requestTimeoutMs;
-      const end = await waitFor(this.#parts.clock, this.#replica.confirm(), { timeoutMs, signal });
-      if (end === "done") {
-        confirming?.end();
-        return;
-      }
-    }
-    confirming?.end("cannot-confirm");
-    throw new ProglogError(
-      "cannot-confirm",
-      "The leader didn't confirm the end of the log in time.",
-    );
+    const end =
+      signal?.aborted === true
+        ? "aborted"
+        : await waitFor(this.#parts.clock, this.confirmTurn(), { signal });
+    confirming?.end(end === "done" ? undefined : "cannot-confirm");
+    if (end !== "done") throw notConfirmed();
   }
+
+  /** Like `confirm`, without a signal. So the reads of a turn share one promise and one timer. */
+  confirmTurn(): Promise<void> {
+    this.#replica.outvotedMembers.check();
+    const { clock, options } = this.#parts;
+    return limitedWaits.getOrInsertComputed(this.#replica.confirm(), async (turn) => {
+      const end = await waitFor(clock, turn, { timeoutMs: options.requestTimeoutMs });
+      if (end !== "done") throw notConfirmed();
+    });
+  }
+}
+
+/** For the confirmation of each turn: the same with a time limit. */
+const limitedWaits = new WeakMap<Promise<void>, Promise<void>>();
+
+function notConfirmed(): ProglogError {
+  const detail = "The leader didn't confirm the end of the log in time.";
+  return new ProglogError("cannot-confirm", detail);
 }
 
 export function isOffset(value: number): boolean {

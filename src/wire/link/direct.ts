@@ -13,6 +13,7 @@ import type { Readable } from "node:stream";
 import { status } from "@grpc/grpc-js";
 import type { ChannelOptions, ClientDuplexStream } from "@grpc/grpc-js";
 
+import { currentTurn } from "../../common/system.ts";
 import { transportOf } from "./client-internals.ts";
 
 const prefixBytes = 5;
@@ -32,11 +33,34 @@ interface Reader {
   readonly hear: (message: Buffer) => void;
 }
 
+/** The last turn of the event loop in which any stream has received a chunk. */
+let begunTurn: object | undefined;
+
+/**
+ * Passes on a stream's chunks, in order and before its end. The first chunk of a turn goes at once,
+ * so a lone call waits for nothing. The others of all streams go together, at the end of the turn.
+ */
+function takeByTurn(stream: Http2Stream, take: (chunk: Buffer) => void): void {
+  const chunks: Buffer[] = [];
+  const takeAll = (): void => {
+    for (let chunk = chunks.shift(); chunk !== undefined; chunk = chunks.shift()) take(chunk);
+  };
+  stream.on("data", (chunk: Buffer) => {
+    chunks.push(chunk);
+    const turn = currentTurn();
+    if (turn !== begunTurn) {
+      begunTurn = turn;
+      takeAll();
+    } else if (chunks.length === 1) void turn.arrived.then(takeAll);
+  });
+  for (const end of ["trailers", "end", "close"]) stream.prependListener(end, takeAll);
+}
+
 /** Takes whole messages from the start of each chunk. grpc-js gets the rest. */
 function readDirectly({ stream, decoder, call, isFree, hear }: Reader): void {
   const [usual, other] = stream.listeners("data") as ((chunk: Buffer) => void)[];
   if (usual === undefined || other !== undefined) return;
-  stream.on("data", (chunk: Buffer) => {
+  takeByTurn(stream, (chunk) => {
     let at = 0;
     while (at + prefixBytes <= chunk.length && chunk[at] === 0 && decoder.readState === 0) {
       const bytes = chunk.readUInt32BE(at + 1);

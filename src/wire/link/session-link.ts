@@ -18,9 +18,12 @@ interface Handle {
   readonly writeQueueSize?: number;
 }
 
-function trafficOf(session: Http2Session): Traffic {
+function handleOf(session: Http2Session): Handle {
   const socket = (session.destroyed ? {} : session.socket) as { readonly _handle?: Handle | null };
-  const handle = socket._handle?._parent ?? socket._handle ?? {};
+  return socket._handle?._parent ?? socket._handle ?? {};
+}
+
+function trafficOf(handle: Handle): Traffic {
   const { bytesRead = 0, bytesWritten = 0, writeQueueSize = 0 } = handle;
   const sentBytes = bytesWritten - writeQueueSize;
   return { receivedBytes: bytesRead, sentBytes, isBlocked: writeQueueSize > 0 };
@@ -35,8 +38,10 @@ export function watchSession(session: Http2Session, clock: Clock, rules: LinkRul
     if (session.localSettings.initialWindowSize === streamWindowBytes) return;
     session.settings({ initialWindowSize: streamWindowBytes });
   };
+  // The socket is behind a proxy object, which is slow to ask at every check.
+  const handle = handleOf(session);
   const link: Link = {
-    traffic: () => trafficOf(session),
+    traffic: () => trafficOf(session.destroyed ? {} : handle),
     ping: (onAnswer) => {
       if (session.destroyed) return;
       session.ping((error) => {

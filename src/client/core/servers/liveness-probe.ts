@@ -112,8 +112,6 @@ export class LivenessProbe {
   #rounds = new WeakMap<object, Round>();
   /** The raised limits of the kinds of requests that have been slow behind a load balancer. */
   readonly #limitsMs = new Map<string, number>();
-  /** Controllers for `guard` that haven't aborted. A new one would be a tenth of a call's cost. */
-  readonly #spares: CallAbort[] = [];
   #roundMs = roundMs.leastMs;
 
   constructor(parts: LivenessProbeParts) {
@@ -263,7 +261,7 @@ export class LivenessProbe {
     send: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
     signal?.throwIfAborted();
-    const stop = this.#spares.pop() ?? new CallAbort();
+    const stop = CallAbort.take();
     const forget = signal && onAbort(signal, () => stop.abort(signal.reason));
     const watch = this.watch(request, () => stop.abort(lateError()));
     watch.begin();
@@ -272,7 +270,7 @@ export class LivenessProbe {
     } finally {
       watch.close();
       forget?.();
-      if (!stop.signal.aborted && this.#spares.length < 32) this.#spares.push(stop);
+      stop.release();
     }
   }
 

@@ -126,6 +126,29 @@ test.each([997, 1_000_000])("keeps the order in chunks of %d bytes, with pauses"
   expect([shown(requests), shown(answers)]).toEqual([shown(mixed), shown(mixed)]);
 });
 
+test("chunks that wait for the end of their turn come in order, and before the status", async () => {
+  const { call, answers, code } = await connect();
+  const stream = present(transportOf(call).http2Stream, "it's open");
+  for (const text of ["a", "b", "c"]) stream.emit("data", framed(Buffer.from(text)));
+  expect(answers.join("")).not.toContain("b");
+  stream.emit("trailers", { "grpc-status": String(status.UNAVAILABLE) });
+  expect([answers.join(""), await code]).toEqual(["abc", status.UNAVAILABLE]);
+});
+
+test("a chunk that arrives while others are handled isn't lost", async () => {
+  const [one, other] = [await connect(), await connect()];
+  const send = ({ call }: typeof one, text: string) =>
+    transportOf(call).http2Stream?.emit("data", framed(Buffer.from(text)));
+  await new Promise(setImmediate);
+  one.call.on("data", (wire: Buffer) => {
+    if (wire.toString() === "b") for (const to of [one, other]) send(to, "d");
+  });
+  for (const text of ["a", "b", "c"]) send(one, text);
+  expect(one.answers.join("")).toBe("a");
+  await new Promise(setImmediate);
+  expect([one.answers.join(""), other.answers.join("")]).toEqual(["abcd", "d"]);
+});
+
 test("a reader that has paused gets nothing, and holds up the writer", async () => {
   const { call, served, requests, answers } = await connect();
   call.pause();
