@@ -1,7 +1,9 @@
 /**
  * Decides when the frequent operations to one node share a stream (ADR-0083). A stream costs as
- * much as a call, so only a caller whose calls succeed and follow each other closely gets one, or
- * one that makes many calls at once.
+ * much as a call, so a caller opens one only after several calls in close succession.
+ *
+ * The next call is still a unary one: the **witness**. Later calls wait for the node to accept the
+ * stream. If the witness is answered first, as behind a proxy that blocks streams, they are unary.
  */
 import { Features } from "../common/api/features.ts";
 import { operations, subjectOf, waitMsOf } from "../common/api/operations.ts";
@@ -41,6 +43,8 @@ type Unary<Answer> = (options: RpcCallOptions) => Promise<Answer>;
 
 export interface SharedCallsParts {
   readonly isGateway?: boolean | undefined;
+  /** True if the address is a node's own, and not that of a load balancer. */
+  readonly isDirect?: (() => boolean) | undefined;
   readonly clock: Clock;
   readonly open: () => CallStream;
   /** The cluster that a new stream names. */
@@ -50,14 +54,7 @@ export interface SharedCallsParts {
 }
 
 /** How many calls must follow each other closely. */
-const closeCountMin = 3;
-/** Beyond this many unary calls, calls wait for a stream, on which they cost the node far less. */
-const unaryMax = 8;
-/**
- * This many streams in a row without an answer count as a refusal. Behind a load balancer, a single
- * one may only have reached a node that hangs.
- */
-const unansweredMax = 4;
+const closeCountMin = 8;
 
 export class SharedCalls {
   readonly #parts: SharedCallsParts;
@@ -65,11 +62,9 @@ export class SharedCalls {
   #stream: CallStream | undefined;
   #clusterId: string | null = null;
   #tokenEpoch: number | undefined;
-  #answeredMs = -Infinity;
+  /** When the last call began or ended. */
+  #usedMs = -Infinity;
   #closeCount = 0;
-  #unansweredCount = 0;
-  /** The open unary calls that a stream could have carried, except those that wait on purpose. */
-  #unaryCount = 0;
 
   constructor(parts: SharedCallsParts) {
     this.#parts = parts;
@@ -87,22 +82,23 @@ export class SharedCalls {
     const { isFrequent, isGatewayRead } = operations[name];
     const { path, decodeAnswer } = bindings[name];
     const decode = (wire: Buffer): Out<N> => decodeAnswer(wire)();
-    if (isGatewayRead === true) return this.read({ path, message, decode }, options, unary);
-    if (isFrequent !== true || subjectOf(name, request) !== undefined) return unary(options);
+    const isShared = isFrequent ?? (isGatewayRead === true && this.#parts.isGateway === true);
+    if (!isShared || subjectOf(name, request) !== undefined) return unary(options);
     const isPatient = waitMsOf(name, request) > 0;
     return this.#share({ path, message, decode, isPatient }, options, unary);
   }
 
   /**
-   * Like `call`, for the reads that only gateways share. A client may be behind a load balancer,
-   * where it relies on these reads to reach different nodes (ADR-0112).
+   * Like `call`, for the read of a record. Behind a load balancer, a client doesn't share these,
+   * because it relies on them to reach different nodes.
    */
   read<T>(
     { path, message, decode }: Encoded<T>,
     options: RpcCallOptions,
     unary: Unary<T>,
   ): Promise<T> {
-    if (this.#parts.isGateway !== true || !this.#features.has("sharedReads")) return unary(options);
+    const isShared = this.#parts.isGateway === true || this.#parts.isDirect?.() === true;
+    if (!isShared || !this.#features.has("sharedReads")) return unary(options);
     // A node declines large records. Each time, the stream ends.
     const onDeclined = (): void => this.#features.refused("sharedReads");
     // A large record is read again, so the unary call gets a whole try, up to the deadline.
@@ -120,74 +116,44 @@ export class SharedCalls {
   ): Promise<T> {
     if (message.length > sharedMax.requestBytes) return unary(options);
     const { clock } = this.#parts;
-    const untilMs = clock.now() + options.timeoutMs;
+    const startMs = clock.now();
     options.signal?.throwIfAborted();
     try {
-      const stream = this.#find(isPatient);
-      const isInCrowd = !isPatient && stream?.wasAccepted === false;
-      const wire = stream && (await stream.ask(methodOf(path), message, options, isInCrowd));
-      if (stream?.wasAccepted === true && wire === undefined) onDeclined?.();
-      let answer: T;
-      if (wire !== undefined) answer = decode(wire);
-      else {
-        const leftMs = Math.max(1, untilMs - clock.now());
-        const sent = unary(stream ? { ...options, timeoutMs: leftMs } : options);
-        answer = await (isPatient ? sent : this.#counted(sent));
+      const stream = this.#find(startMs);
+      if (stream?.takesCalls !== true) return await unary(options);
+      // A call that waits on purpose would prove nothing by its silence.
+      if (stream.needsWitness && !isPatient) {
+        const witness = unary(options);
+        stream.watchWitness(witness);
+        return await witness;
       }
-      this.#answeredMs = clock.now();
-      this.#stream?.noteOvertaken(untilMs - options.timeoutMs);
-      return answer;
+      const wire = await stream.ask(methodOf(path), message, options);
+      if (wire !== undefined) return decode(wire);
+      if (stream.wasAccepted) onDeclined?.();
+      const timeoutMs = Math.max(1, startMs + options.timeoutMs - clock.now());
+      return await unary({ ...options, timeoutMs });
     } catch (error) {
-      if (!(error instanceof ProglogError)) throw error;
-      // This is the usual answer for a caller that polls the end of a log.
-      if (error.code === "offset-out-of-range") this.#answeredMs = clock.now();
-      throw options.isForwarded === true ? withoutRefusal(error) : error;
-    }
-  }
-
-  async #counted<T>(unary: Promise<T>): Promise<T> {
-    const opened = this.#stream;
-    this.#unaryCount += 1;
-    try {
-      const answer = await unary;
-      opened?.noteBypassed();
-      return answer;
+      const isRelayed = options.isForwarded === true && error instanceof ProglogError;
+      throw isRelayed ? withoutRefusal(error) : error;
     } finally {
-      this.#unaryCount -= 1;
+      this.#usedMs = clock.now();
     }
   }
 
-  /**
-   * Returns the stream for a call, or undefined if it should be a unary one.
-   *
-   * @param mayWait True if the call may wait on purpose. It then waits for a new stream too, and
-   *   keeps it open. So an idle worker has a stream when it gets a job.
-   */
-  #find(mayWait: boolean): CallStream | undefined {
-    const { clock, open, clusterId, tokenEpoch } = this.#parts;
-    const nowMs = clock.now();
-    this.#closeCount = nowMs - this.#answeredMs < streamIdleMs ? this.#closeCount + 1 : 1;
+  /** Returns the stream for a call, and opens one if that is worth it. */
+  #find(nowMs: number): CallStream | undefined {
+    const { open, clusterId, tokenEpoch } = this.#parts;
+    this.#closeCount = nowMs - this.#usedMs < streamIdleMs ? this.#closeCount + 1 : 1;
+    this.#usedMs = nowMs;
     if (this.#clusterId !== clusterId() || this.#tokenEpoch !== tokenEpoch?.())
       this.#stream?.retire();
-    const isCrowded = this.#unaryCount >= unaryMax;
-    if (this.#stream?.isSpent !== false) {
-      if (this.#stream !== undefined) this.#forget(this.#stream);
-      const isWorthIt = isCrowded || this.#closeCount >= closeCountMin;
-      if (!isWorthIt || !this.#features.has("sharedCalls")) return undefined;
-      this.#stream = open();
-      this.#clusterId = clusterId();
-      this.#tokenEpoch = tokenEpoch?.();
-      // If this call is answered before the stream is accepted, nothing should wait for the stream.
-      if (!mayWait) return undefined;
-    }
-    const { wasAccepted, isBypassed } = this.#stream;
-    return wasAccepted || mayWait || (isCrowded && !isBypassed) ? this.#stream : undefined;
-  }
-
-  #forget({ wasAccepted, wasRefused, isFull }: CallStream): void {
+    if (this.#stream?.isSpent === false) return this.#stream;
+    if (this.#stream?.wasRefused === true) this.#features.refused("sharedCalls");
+    if (this.#stream !== undefined) this.#closeCount = 1;
     this.#stream = undefined;
-    if (isFull) return;
-    this.#unansweredCount = wasAccepted ? 0 : this.#unansweredCount + 1;
-    if (wasRefused || this.#unansweredCount >= unansweredMax) this.#features.refused("sharedCalls");
+    if (this.#closeCount < closeCountMin || !this.#features.has("sharedCalls")) return undefined;
+    this.#clusterId = clusterId();
+    this.#tokenEpoch = tokenEpoch?.();
+    return (this.#stream = open());
   }
 }

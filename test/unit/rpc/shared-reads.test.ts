@@ -1,4 +1,4 @@
-/** A gateway's reads on the stream that frequent calls share, over gRPC. */
+/** Reads of single records on the stream that frequent calls share, over gRPC. */
 import { credentials } from "@grpc/grpc-js";
 import { expect, onTestFinished, test, vi } from "vitest";
 
@@ -15,7 +15,7 @@ import { ask, startLoopback } from "./loopback.ts";
 const large = Buffer.alloc(1_000_000, "abc");
 
 /** A node with a small record at offset 0, and a large one at offset 1. */
-async function start(isGateway = true) {
+async function start(isGateway = true, isMember = false) {
   const node = await startLoopback();
   for (const value of [Buffer.from("small"), large]) {
     const record = { ...Record.decode(noBytes), value };
@@ -27,6 +27,7 @@ async function start(isGateway = true) {
     clock: systemClock,
     credentials: () => credentials.createInsecure(),
     isGateway,
+    isMember: () => isMember,
   });
   const shared = vi.spyOn(CallStream.prototype, "ask");
   const unary = vi.spyOn(NodeConnection.prototype, "ask");
@@ -48,8 +49,11 @@ async function start(isGateway = true) {
   return { ...node, shared, unary, metered, read, untilShared };
 }
 
-test("a gateway reads a small record without a call of its own", async () => {
-  const { read, untilShared, unary } = await start();
+test.each([
+  ["a gateway", true, false],
+  ["a client at a member's own address", false, true],
+])("%s reads a small record without a call of its own", async (_, isGateway, isMember) => {
+  const { read, untilShared, unary } = await start(isGateway, isMember);
   await untilShared();
   expect((await read(0)).value.toString()).toBe("small");
   expect(unary).not.toHaveBeenCalled();
@@ -69,7 +73,7 @@ test("polls at the end of the log share the stream, and get the same error", asy
   expect(unary).not.toHaveBeenCalled();
 });
 
-test("a client's reads stay unary, so that a load balancer can spread them", async () => {
+test("at other addresses, a client's reads stay unary, so that a load balancer can spread them", async () => {
   const { untilShared, shared } = await start(false);
   await untilShared();
   expect(shared).not.toHaveBeenCalled();

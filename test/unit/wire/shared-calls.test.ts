@@ -55,7 +55,7 @@ test("a node that has refused the stream is asked again only after a pause", asy
   const { clock, call, open, read } = await start();
   call.emit("status");
   for (const count of [1, 2]) {
-    for (let nth = 0; nth < 3; nth += 1) await read();
+    for (let nth = 0; nth < 8; nth += 1) await read();
     expect(open).toHaveBeenCalledTimes(count);
     await clock.advance(10_000);
   }
@@ -98,10 +98,10 @@ test.each([
   },
 );
 
-test("a stream that later calls overtake is replaced, but only a few times", async () => {
-  const { clock, open, read } = await start();
-  for (let nth = 0; nth < 40; nth += 1) await clock.advance(200).then(async () => read());
-  expect(open).toHaveBeenCalledTimes(4);
+test("behind a proxy that holds streams, calls are unary, and new streams are rare", async () => {
+  const { clock, call, open, read } = await start();
+  for (let nth = 0; nth < 100; nth += 1) await clock.advance(200).then(async () => read());
+  expect([open.mock.calls.length, call.write.mock.calls.length]).toEqual([2, 0]);
 });
 
 const answerTo = (id: number) => encodeAnswer({ id, kind: AnswerKind.RESPONSE, body: noBytes });
@@ -144,7 +144,7 @@ test("a node's word that it's busy is passed on, with the answers beside it", as
 });
 
 /** Starts a burst of calls, whose unary ones get their answers only by hand. */
-function startBurst(count: number, { isDirect = false, kind = "read" } = {}) {
+function startBurst(count: number, { isDirect = false, kind = "read", waitMs = 0 } = {}) {
   const clock = new ManualClock();
   const calls: (EventEmitter & { write: ReturnType<typeof vi.fn> })[] = [];
   const open = () => {
@@ -155,15 +155,17 @@ function startBurst(count: number, { isDirect = false, kind = "read" } = {}) {
     return new CallStream({ address: "a:1", clock, call, watchLate, isDirect: () => isDirect });
   };
   const shared = new SharedCalls({ clock, open, clusterId: () => null });
-  const unary: (() => void)[] = [];
+  const unary: ((error?: Error) => void)[] = [];
   const errors: unknown[] = [];
   for (let nth = 0; nth < count; nth += 1) {
     shared
       .call(
-        { name: "readKey", request: { key: "k" }, message: noBytes },
+        { name: "findJob", request: { log: "a", name: "q", offset: 0, waitMs }, message: noBytes },
         { kind: kind as "read" | "write", timeoutMs: 10_000 },
         async () =>
-          new Promise((resolve) => unary.push(() => resolve({ batches: [], isWhole: true }))),
+          new Promise((resolve, reject) => {
+            unary.push((error) => (error ? reject(error) : resolve({} as never)));
+          }),
       )
       .catch((error: unknown) => errors.push(error));
   }
@@ -177,16 +179,29 @@ test("a burst waits for streams, even through a stall, instead of making unary c
   const sent = calls.flatMap(({ write }) =>
     write.mock.calls.flatMap(([wire]) => decodeCalls(wire)),
   );
-  expect([calls.length, unary.length, sent.length]).toEqual([6, 14, 5986]);
+  expect([calls.length, unary.length, sent.length]).toEqual([6, 48, 5952]);
 });
 
-test("a burst stops waiting for a stream that a later unary call has overtaken", async () => {
+test.each([
+  ["an answer", undefined, 100],
+  ["a refusal", new ProglogError("key-changed", "No."), 100],
+  ["no answer", new ProglogError("unavailable", "Late."), 8],
+  ["been aborted", new Error("Enough."), 8],
+])("a burst whose witness has %s makes the right number of unary calls", async (_, end, count) => {
   const { unary } = startBurst(100);
   unary[0]?.();
   await turns();
-  expect(unary).toHaveLength(9);
-  unary[8]?.();
+  expect(unary).toHaveLength(8);
+  unary[7]?.(end);
   await turns();
+  expect(unary).toHaveLength(count);
+});
+
+test("calls that wait on purpose aren't witnesses, and wait a second for a stream", async () => {
+  const { clock, unary } = startBurst(100, { waitMs: 5000 });
+  await clock.advance(999);
+  expect(unary).toHaveLength(7);
+  await clock.advance(1);
   expect(unary).toHaveLength(100);
 });
 
@@ -207,7 +222,7 @@ test.each([
   "a waiting %s fails with the connection to a member, and doesn't redial",
   async (kind, outcome) => {
     const { unary, errors } = await failBurst(status.UNAVAILABLE, { isDirect: true, kind });
-    expect([unary.length, errors.length]).toEqual([9, 91]);
+    expect([unary.length, errors.length]).toEqual([8, 92]);
     for (const error of errors) expect(error).toMatchObject({ code: "unavailable", outcome });
   },
 );
