@@ -26,6 +26,15 @@ export function configureGc(percent = growthPercent.most): void {
   setFlagsFromString(`--heap-growing-percent=${percent}`);
 }
 
+/**
+ * Makes V8 compile code sooner, and keep it. Much of a node's code runs only once for each entry,
+ * so on a quiet cluster it would stay in the interpreter for hours.
+ */
+export function compileEarly(): void {
+  setFlagsFromString("--always-sparkplug --no-flush-bytecode");
+  setFlagsFromString("--invocation-count-for-maglev=100 --invocation-count-for-turbofan=1000");
+}
+
 const keptTicks: object[] = [];
 
 /**

@@ -11,7 +11,13 @@ import { createLogger, readableFormat } from "../../observability/process-logger
 import { exitCodes } from "../process-context.ts";
 import type { ProcessContext } from "../process-context.ts";
 import { messageOf } from "../usage.ts";
-import { adaptGcToHeap, collectBuffers, configureGc, keepNextTickOptimized } from "./gc-tuning.ts";
+import {
+  adaptGcToHeap,
+  collectBuffers,
+  compileEarly,
+  configureGc,
+  keepNextTickOptimized,
+} from "./gc-tuning.ts";
 import { escapeKeepingColor } from "../terminal-text.ts";
 import { LogOutput } from "./log-output.ts";
 import type { StopRequest } from "./stop-request.ts";
@@ -67,6 +73,7 @@ export async function runService(service: Service, context: ProcessContext): Pro
     context.exit(exitCodes.couldNotRun);
   });
   configureGc();
+  compileEarly();
   keepNextTickOptimized();
   if (service.memoryBytes > 0) {
     adaptGcToHeap(service.memoryBytes, context.clock);
