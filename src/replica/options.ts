@@ -38,6 +38,8 @@ export interface ReplicaOptions {
   readonly stampMsMin?: (() => number) | undefined;
   /** Maximum number of keys that a key index holds in memory before writing them to disk. */
   readonly recentKeysMax: number;
+  /** The memory for the newest records of recently used keys. */
+  readonly newestRecordBytes: number;
   /**
    * How many producers are remembered. Only the simulator sets this, to the same value on all
    * nodes.

@@ -120,7 +120,7 @@ export class TestNode {
       disk,
       options,
       logger: this.#logger(),
-      limits: { replica: { stampMsMin: () => this.#slowestWallMs() } },
+      limits: { replica: { stampMsMin: () => this.#slowestWallMs(), newestRecordBytes: 2 ** 20 } },
       adjust: parts.adjust,
       clockRate: () => this.#clockRate,
       onFailed: (_node, error) => {

@@ -164,7 +164,14 @@ export class World {
       logger: this.#loggerOf(name),
       // Nothing reads the history of the members here.
       membershipLookMs: 0,
-      limits: this.plan.limits,
+      // Tiny sizes make the newest records of keys come and go.
+      limits: {
+        ...this.plan.limits,
+        replica: {
+          newestRecordBytes: 2000 * 4 ** (this.plan.seed % 4),
+          ...this.plan.limits.replica,
+        },
+      },
       adjust: (parts) => ({
         ...parts,
         bucket: this.bucket?.site.view(name, parts.clock),

@@ -20,6 +20,7 @@ const compressionThread = { bytes: 64 * mebibyte, memoryBytesMin: 512 * mebibyte
 const shares = {
   pendingAppends: [3, 64],
   tailCache: [1, 8],
+  newestRecords: [1, 32],
   groupReads: [1, 32],
   bucketCache: [2, 64],
   compaction: [2, 64],

@@ -19,6 +19,7 @@ import { OpenRuns } from "../../storage/keys/key-run.ts";
 import type { KeyWidth } from "../../storage/keys/key-width.ts";
 import type { Background, Task } from "../background.ts";
 import { FallbackKeyIndexes } from "./fallback-key-indexes.ts";
+import { NewestRecords } from "./newest-records.ts";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;
@@ -42,7 +43,7 @@ export interface KeyIndexesParts {
   readonly kept: () => readonly number[];
   readonly keeps: (log: number) => boolean;
   readonly widthOf: (log: number) => KeyWidth;
-  readonly options: { readonly recentKeysMax: number };
+  readonly options: { readonly recentKeysMax: number; readonly newestRecordBytes: number };
 }
 
 /** The directory of all indexes. */
@@ -79,6 +80,7 @@ interface Opened {
 
 export class KeyIndexes {
   readonly later: FallbackKeyIndexes;
+  readonly newest: NewestRecords;
   readonly #parts: KeyIndexesParts;
   /**
    * Tracks failures: by log number for an index that is catching up, and by name for other work.
@@ -122,6 +124,7 @@ export class KeyIndexes {
       onFailure: ({ message }) => parts.logger.warn({ error: message }, "key-index-fault"),
     });
     const { disk, logs } = parts;
+    this.newest = new NewestRecords(logs, parts.options.newestRecordBytes);
     this.later = new FallbackKeyIndexes({
       disk,
       segmentsOf: (log) => (logs.has(log) ? logs.stateOf(log).segments : []),
@@ -132,6 +135,7 @@ export class KeyIndexes {
   start(): void {
     this.#parts.logs.onRecords((log, batch) => {
       this.#added(log, batch);
+      if (this.#parts.keeps(log)) this.newest.add(log, batch);
     });
     this.#parts.logs.onRewritten(({ log }) => this.#purgeLater(log));
     this.#running = this.#task.periodic({ intervalMs }, async () => this.#check());
@@ -194,6 +198,7 @@ export class KeyIndexes {
    */
   async wipe(erasedLogs: readonly number[]): Promise<void> {
     const { disk, keeps } = this.#parts;
+    this.newest.clear();
     for (const log of erasedLogs) if (keeps(log)) await (await this.open(log)).purge(true);
     await this.later.clearUnless((log) => keeps(log) && !erasedLogs.includes(log));
     await this.#dropUnkept();

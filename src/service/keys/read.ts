@@ -14,9 +14,8 @@ import type { RecordBatch } from "../../common/record.ts";
 import type { LogService, ReadOptions } from "../api.ts";
 import type { ReaderMemory } from "../readers/reader-memory.ts";
 import { batchesOf } from "../records/tails.ts";
+import { keyReadBytesMax } from "./fast-path.ts";
 
-/** The size limit of a response. It's small enough to skip the readers' memory budget. */
-const bytesMax = 16 * 1024;
 /** Limits the batches per call, because each may need a disk read, and they share one timeout. */
 const batchesMax = 64;
 /** With a slow disk, the response ends after this time, once it has a few batches. */
@@ -38,9 +37,9 @@ export async function readKey(
   if (last !== undefined && (last < 1 || last > lastMax))
     throw invalid(`last must be from 1 to ${lastMax}.`);
   const found = await log.findKey?.(request, { signal, span });
+  if (typeof found === "object") return found;
   if (found !== undefined) {
-    const read = (): ReturnType<typeof found> => found(bytesMax);
-    const few = await (signal && readers ? readers.briefly(signal, read) : read());
+    const few = await (signal && readers ? readers.briefly(signal, found) : found());
     if (few !== undefined) return few;
   }
   const match = last === undefined ? { key } : { key, last };
@@ -62,7 +61,7 @@ export async function readKey(
         if (batch.records.length === 0) continue;
         bytes += batch.records.length;
         const isSlow = batches.length >= slow.batchesMin && (clock?.now() ?? 0) > untilMs;
-        if (isSlow || bytes > bytesMax || batches.length === batchesMax)
+        if (isSlow || bytes > keyReadBytesMax || batches.length === batchesMax)
           return { batches, isWhole: false };
         // Copy the records, because a view would keep the whole read buffer in memory.
         batches.push({ ...batch, records: Buffer.from(batch.records) });

@@ -90,6 +90,14 @@ export const modelMutants: readonly Mutant[] = [
       limits.replica?.recentKeysMax === 3,
   },
   {
+    name: "memory-keeps-an-older-record-of-a-key",
+    rule: "R-L4",
+    why: "last() returns a record that has been replaced",
+    file: "src/replica/keys/newest-records.ts",
+    find: "places.set(key, { batch, ordinal, position });",
+    replace: "if (!places.has(key)) places.set(key, { batch, ordinal, position });",
+  },
+  {
     name: "paused-disks-depose-the-leader",
     rule: "R-R10",
     why: "a pause of all disks causes an election",

@@ -30,6 +30,7 @@ const mebibyte = 1024 * 1024;
 /** Options for tests. A node takes these from its own options. */
 export const testReplicaOptions: ReplicaOptions = {
   ...replicaDefaults,
+  newestRecordBytes: 65_536,
   tickMs: 5,
   electionTicks: 40,
   pendingBytesMax: 64 * mebibyte,

@@ -53,7 +53,12 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
   const indexes = new KeyIndexes({
     background: new Background({ clock, logger: silentLogger }),
     budget: new WorkBudget(clock),
-    ...{ disk: counting, clock, logger: { warn }, options: { recentKeysMax } },
+    ...{
+      disk: counting,
+      clock,
+      logger: { warn },
+      options: { recentKeysMax, newestRecordBytes: 0 },
+    },
     logs: logs as unknown as KeyIndexesParts["logs"],
     kept: () => [...kept],
     keeps: (id) => kept.has(id),
