@@ -10,11 +10,12 @@ import { join } from "node:path";
 
 import { configureGc } from "../../src/cli/proglog-node/gc-tuning.ts";
 import { tryAge } from "./age/try-age.ts";
+import { measureCalls } from "./calls/measure-calls.ts";
 import { compareClients } from "./clients/compare-clients.ts";
 import { measureCloud } from "./cloud/measure-cloud.ts";
 import { measureExports } from "./exports/measure-exports.ts";
 import { describeMachine, machineLine } from "./machine/machine.ts";
-import { readOptions } from "./options.ts";
+import { readOptions, redisAdvice } from "./options.ts";
 import type { BenchOptions } from "./options.ts";
 import { measureGroups } from "./groups/measure-groups.ts";
 import { measureOverload } from "./overload/measure-overload.ts";
@@ -27,17 +28,19 @@ import { measurePoints } from "./points/measure-points.ts";
 import { clientPoints, pointGroups, selected } from "./points/points.ts";
 import { etcdTable, pointTable } from "./points/results.ts";
 import { runIn, withStage } from "./points/stage.ts";
-import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.ts";
+import { compareBullmq } from "./queues/bullmq.ts";
 import { measureTenants } from "./queues/tenants.ts";
 import { measureReads } from "./reads/measure-reads.ts";
 import { tryFollowers } from "./sizes/followers.ts";
 import { tryGrowth } from "./sizes/growth/try-growth.ts";
 
 const root = join(import.meta.dirname, "..", "..");
+const redis = { program: "redis-server", advice: redisAdvice };
 const peerPrograms = {
-  etcd: { program: "etcd", debian: "etcd-server" },
-  nats: { program: "nats-server", debian: "nats-server" },
-  redis: { program: "redis-server", debian: "redis-server" },
+  etcd: { program: "etcd", advice: "On Debian: apt-get install etcd-server" },
+  nats: { program: "nats-server", advice: "On Debian: apt-get install nats-server" },
+  redis,
+  bullmq: redis,
 };
 
 type Say = (line: string) => void;
@@ -79,17 +82,10 @@ async function comparePeer(
 /** The name and version of the peer's program. @throws Error if it isn't installed. */
 function describePeer({ peer }: BenchOptions): string | undefined {
   if (peer === undefined) return undefined;
-  if (peer === "bullmq") {
-    const version = redisVersion();
-    if (version === undefined) throw new Error(redisMissing);
-    return `redis-server ${version}`;
-  }
-  const { program, debian } = peerPrograms[peer];
+  const { program, advice } = peerPrograms[peer];
   const version = versionOf(program);
   if (version !== undefined) return `${program} ${version}`;
-  throw new Error(
-    `--peer ${peer} needs the program ${program}. On Debian: apt-get install ${debian}`,
-  );
+  throw new Error(`--peer ${peer} needs the program ${program} on the PATH.\n${advice}`);
 }
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
@@ -101,6 +97,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   if (options.set === "overload") return measureOverload(options, say);
   if (options.set === "groups") return measureGroups(options, say);
   if (options.set === "reads") return measureReads(options, say);
+  if (options.set === "calls") return measureCalls(options, say);
   if (options.isPaired) return compareClients(options, say);
   if (options.isCloud) return measureCloud(options, say);
   if (options.isGrowth) return tryGrowth(options, say);

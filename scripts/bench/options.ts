@@ -7,6 +7,9 @@ import type { Shape } from "./clients/rows.ts";
 import type { Timing } from "./points/measure.ts";
 import { roundCount } from "./points/rounds.ts";
 
+export const redisAdvice = `To get Redis 8, run this and put DIR/bin first on the PATH:
+  micromamba create -p DIR -c conda-forge redis-server`;
+
 const help = `npm run bench -- [options]
   --json           print one JSON document instead of tables
   --peer etcd      also measure etcd, in turn with proglog
@@ -21,6 +24,7 @@ const help = `npm run bench -- [options]
   --set overload   instead, measure the calls that succeed at 2 and 5 times the capacity
   --set groups     instead, measure a consumer group's rate and a rolling deploy, beside kafkajs
   --set reads      instead, measure every way to read logs that were written singly and in bulk
+  --set calls      instead, time every public call and command against the nearest tuned call
   --checkout DIR   with --set reads: measure this built checkout instead
   --rounds N       the turns of each side of a comparison (default 5)
   --followers N    instead, measure what N followers of different keys cost, and fail at a miss
@@ -44,16 +48,22 @@ Paired runs, in which two systems take turns in short slices:
                    --only rate, the rates of 256 appends in flight
   --set age        compare full tables with empty ones, watch a client's heap, and fail at a miss
   --scale N        with --set age: the share of the rows and calls (default 1)
-  --only ROW,…     the small calls are append, last, commit, atomic, update and jobs. Others are
-                   single, read, batch, offset, compressed, idempotent, schedule, cancel, delete,
-                   transaction, hot, tenants, http, zones, regions, rate, and with --set age, heap
+  --only ROW,…     the small calls are append, last, record, commit, atomic, update and jobs.
+                   Others are single, read, batch, offset, compressed, last-skewed, idempotent,
+                   schedule, cancel, delete, transaction, hot, tenants, http, zones, regions, rate,
+                   and with --set age, heap. --peer bullmq adds one-node (jobs on a single node),
+                   and --peer etcd adds etcd3-append and etcd3-last (etcd's Node.js client)
   --rounds N       how often all processes are started (default 8; for age and profiles 1)
   --seconds N      the time of each side for each row and round (default 8, for age 3)
   --warm-calls N   calls before a row is measured (default 10000; expensive rows make fewer)
-  --records N      records in the logs that are read by key or offset (default 160000)
+  --records N      records in the logs that are read by key or offset (default 160000). In
+                   last-skewed, each has 1000 bytes and its own key
   --plant N        plant a slowdown of N % in this build, to check the benchmark
   --idle N         N more workers or cursors wait beside the busy ones
   --profiles DIR   write CPU profiles of the warm leader, gateway and client for each row
+
+The peers are the programs etcd, nats-server and redis-server on the PATH.
+${redisAdvice}
 `;
 
 const sets = [
@@ -66,6 +76,7 @@ const sets = [
   "overload",
   "groups",
   "reads",
+  "calls",
 ] as const;
 const peers = ["etcd", "nats", "redis", "bullmq"] as const;
 

@@ -15,7 +15,9 @@ import { costVerdict, heapVerdict, isUndecided } from "./verdicts.ts";
 
 type Say = (line: string) => void;
 
-const offered = [...smallCalls, "idempotent", "schedule", "cancel", "delete", "heap"];
+/** A read at an offset uses none of the tables that grow. */
+const agingCalls = smallCalls.filter((name) => name !== "record");
+const offered = [...agingCalls, "idempotent", "schedule", "cancel", "delete", "heap"];
 const mixedCalls = 2_000_000;
 /** An undecided row is measured up to this often, and all its slices count. */
 const measurementsMax = 6;

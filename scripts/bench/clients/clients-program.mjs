@@ -19,7 +19,10 @@ process.nextTick(() => (globalThis.keptTick = executionAsyncResource()));
 
 const tasks = {
   fill: async ({ row }) => (await system).fill?.(row.call),
-  start: async ({ row }) => (await system).rows[row.call]((load = new Load(row))),
+  async start({ row }) {
+    const call = settings.system === "proglog" ? row.call : (row.peerCall ?? row.call);
+    return (await system).rows[call]((load = new Load(row)));
+  },
   supply: ({ calls }) => load.supply(calls),
   run: ({ calls, isWarmUp }) => load.run(calls, isWarmUp),
   waste({ microseconds }) {

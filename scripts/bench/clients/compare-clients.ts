@@ -25,9 +25,9 @@ function wantedNames({ peer, against, only, idle, isCloud, shapes }: BenchOption
   if (peer !== undefined && ((against ?? idle) !== undefined || isCloud)) {
     throw new Error("in a paired run, --peer excludes --against, --idle and --cloud");
   }
-  if (peer === "bullmq") return choose(["jobs"]);
+  if (peer === "bullmq") return choose(["jobs", "one-node"]);
   if (peer === "etcd") {
-    const usual = smallCalls.filter((name) => name !== "jobs");
+    const usual = [...smallCalls.filter((name) => name !== "jobs"), "etcd3-append", "etcd3-last"];
     return choose(usual, [...usual, "offset", "compressed", "single"]);
   }
   if (isCloud) return choose(cloudNames, [...cloudNames, ...rateNames]);

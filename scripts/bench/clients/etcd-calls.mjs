@@ -1,10 +1,11 @@
 /**
  * The benchmark cases (rows.ts) for etcd. They make unary gRPC calls with Node's own HTTP/2, and
  * don't decode answers. A general gRPC client would use more of the CPU, which the servers share
- * with it.
+ * with it. The rows "etcd3-…" use the package etcd3 instead, as a Node.js application would.
  */
 import { connect as connectHttp2 } from "node:http2";
 
+import { loadPeerPackage } from "../peers/load-package.mjs";
 import { anyKey, inBatches, keyed, settings, value } from "./workload.mjs";
 
 const joined = (parts) => Buffer.concat(parts.map((part) => Buffer.from(part)));
@@ -47,7 +48,7 @@ function connect() {
 let isFilled = false;
 
 export async function fill(row) {
-  if (isFilled || !["last", "update", "offset"].includes(row)) return;
+  if (isFilled || !["last", "update", "record", "offset"].includes(row)) return;
   isFilled = true;
   const { call, close } = connect();
   await inBatches({ count: settings.records, size: 100, atOnce: 10 }, keyed, (batch) =>
@@ -59,6 +60,17 @@ export async function fill(row) {
 const repeated = (use) => async (load) =>
   load.repeat(await load.open(connect), ({ call }, at) => use(call, at, load.count));
 
+/** grpc-js would otherwise share one connection among all clients of a process. */
+const grpcOptions = { "grpc.use_local_subchannel_pool": 1 };
+
+const withEtcd3 = (use) => async (load) => {
+  const { Etcd3 } = loadPeerPackage("etcd3");
+  const hosts = `http://${settings.address}`;
+  load.repeat(await load.open(() => new Etcd3({ hosts, grpcOptions })), use);
+};
+
+const readLocally = repeated((call) => call("Range", field(1, anyKey()), serializable));
+
 export const rows = {
   last: repeated((call) => call("Range", field(1, anyKey()))),
   update: repeated(async (call) => {
@@ -68,6 +80,12 @@ export const rows = {
   }),
   commit: repeated((call, at, count) => call("Put", ...put({ key: `c${at}`, value: `${count}` }))),
   atomic: repeated((call) => call("Txn", thenPut(fresh()), thenPut(fresh()))),
-  offset: repeated((call) => call("Range", field(1, anyKey()), serializable)),
+  record: readLocally,
+  offset: readLocally,
   append: repeated((call) => call("Put", ...put(fresh()))),
+  "etcd3-append": withEtcd3((client) => client.put(fresh().key).value(value).exec()),
+  "etcd3-last": withEtcd3(async (client) => {
+    const key = anyKey();
+    if ((await client.get(key).buffer()) === null) throw new Error(`The key ${key} is missing.`);
+  }),
 };

@@ -23,6 +23,17 @@ const idlePerClient = 10;
 /** The limit of a queue. Further idle workers wait at the queues of an empty log. */
 const workersMax = 1000;
 
+/** With the default `--records`, the newest records are five times the node's 32 MiB for them. */
+const largeValue = value.repeat(6).slice(0, 1000);
+/** A prime. It spreads the popular keys over the log, so that they don't share batches. */
+const keyStride = 1_000_003;
+
+/** Zipf's law with s = 1: the key of rank n is chosen with a probability of about 1/n. */
+function skewedKey() {
+  const rank = Math.floor((records + 1) ** Math.random());
+  return `key-${(rank * keyStride) % records}`;
+}
+
 const inBulk = (log, count, make) =>
   inBatches({ count, size: 1000 }, make, (batch) => log.produceBatch(batch));
 
@@ -35,20 +46,23 @@ const contents = {
     ),
   default: (log) => inBulk(log, feedRecords, () => value),
   bulk: (log) => inBulk(log, records, keyed),
+  skewed: (log) => inBulk(log, records, (at) => ({ key: `key-${at}`, value: largeValue })),
   feed: (log) => inBulk(log, feedRecords, () => "x"),
   long: (log) => inBulk(log, readRecords, () => value),
   tiny: (log) => inBulk(log, 10, keyed),
   reminders: (log) => log.queue("senders").set({}),
 };
-const keyedLogs = ["small", "bulk", "tiny", "reminders"];
+const keyedLogs = ["small", "bulk", "skewed", "tiny", "reminders"];
 const logsOf = {
   jobs: ["empty"],
   tenants: ["empty"],
   last: ["small"],
+  "last-skewed": ["skewed"],
   history: ["small"],
   update: ["small"],
   commit: ["feed"],
   atomic: ["a", "b"],
+  record: ["bulk"],
   offset: ["bulk"],
   "http-get-node": ["default"],
   "http-get-gateway": ["default"],
@@ -164,6 +178,11 @@ async function readAll(log, expected) {
   if (count !== expected) throw new Error(`Read ${count} records instead of ${expected}.`);
 }
 
+async function readLast(log, key) {
+  const record = await log.stream(key).last();
+  if (record?.key !== key) throw new Error(`The last record of ${key} is wrong.`);
+}
+
 /** The calls that need nothing but a client. */
 const calls = {
   append: (client) => client.produce(value),
@@ -177,11 +196,9 @@ const calls = {
   history: (client) => client.log("small").stream(anyKey()).read(),
   update: (client) => client.log("small").stream(anyKey()).update(decide),
   hot: (client) => increment(client, "hot"),
-  async last(client) {
-    const key = anyKey();
-    const record = await client.log("small").stream(key).last();
-    if (record?.key !== key) throw new Error(`The last record of ${key} is wrong.`);
-  },
+  last: (client) => readLast(client.log("small"), anyKey()),
+  "last-skewed": (client) => readLast(client.log("skewed"), skewedKey()),
+  record: (client) => client.log("bulk").read(below(records)),
   async schedule(client) {
     const name = newName();
     await client.schedule(name, { everyMs: dayMs }, value);
@@ -200,7 +217,8 @@ const calls = {
 };
 
 function rowOf([name, call]) {
-  const open = !isCloud && ["read", "update", "last"].includes(name) ? connectLeader : connect;
+  const isAtLeader = !isCloud && ["read", "update", "last", "last-skewed"].includes(name);
+  const open = isAtLeader ? connectLeader : connect;
   return [name, async (load) => load.repeat(await load.open(open), call)];
 }
 

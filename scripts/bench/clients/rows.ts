@@ -17,6 +17,8 @@ export interface Row {
   readonly call: string;
   readonly setup: Setup;
   readonly shape: Shape;
+  /** What the peer calls, if it differs from `call`. */
+  readonly peerCall?: string;
   /** Calls arrive at this rate, without waiting for earlier ones. */
   readonly perSecond?: number;
   /** Expensive calls get only this share of `--warm-calls`. */
@@ -73,10 +75,18 @@ const httpKinds = [
   { name: "http-post-gateway", title: "`POST /Data` through a gateway" },
 ].map((kind): Kind => ({ ...kind, setup: "gateway", shape: { clients: 64, depth: 1 } }));
 
+/** These rows repeat proglog's calls in another comparison, so they need a peer. */
+const peerKinds: readonly Kind[] = [
+  { name: "one-node", title: "jobs of 10 ms on one node", call: "jobs", setup: "single node" },
+  { name: "etcd3-append", title: "an append (etcd3)", call: "append", peerCall: "etcd3-append" },
+  { name: "etcd3-last", title: "`last(key)` (etcd3)", call: "last", peerCall: "etcd3-last" },
+];
+
 const kinds: readonly Kind[] = [
   { name: "append", title: "an append" },
   { name: "idempotent", title: "an append with an idempotency key" },
   { name: "last", title: "`last(key)`" },
+  { name: "last-skewed", title: "`last(key)` with skewed keys" },
   { name: "commit", title: "a cursor's commit" },
   { name: "atomic", title: "an atomic pair" },
   { name: "update", title: "`update(key)`" },
@@ -92,6 +102,7 @@ const kinds: readonly Kind[] = [
   { name: "jobs", title: "jobs of 10 ms" },
   { name: "tenants", title: "jobs of 10 ms with keys of 100 tenants" },
   { name: "schedule", title: "add and remove a schedule", warmShare: 0.5 },
+  { name: "record", title: "`read(offset)`" },
   { name: "offset", title: "a read at an offset" },
   { name: "compressed", title: "a compressed read", call: "offset", setup: "compressed" },
   { name: "single", title: "one append at a time", call: "append", shape: alone, warmShare: 0.5 },
@@ -104,20 +115,26 @@ const kinds: readonly Kind[] = [
   },
   { name: "cancel", title: "add a delayed job, cancel it by key", shape: alone, warmShare: 0.1 },
   { name: "delete", title: "create, use and delete a log", shape: alone, warmShare: 0.01 },
+  ...peerKinds,
   ...httpKinds,
   ...cloudKinds,
   ...rateKinds,
 ];
 
-export const rowNames = kinds.map(({ name }) => name);
-export const smallCalls = ["append", "last", "commit", "atomic", "update", "jobs"];
+export const rowNames = kinds.filter((kind) => !peerKinds.includes(kind)).map(({ name }) => name);
+export const smallCalls = ["append", "last", "record", "commit", "atomic", "update", "jobs"];
 export const httpNames = httpKinds.map(({ name }) => name);
 export const rateNames = rateKinds.map(({ name }) => name);
 export const cloudNames = cloudKinds.map(({ name }) => name);
 
-/** The names in `--only`. "zones" stands for all "zones-…". @throws Error if one isn't offered. */
+/**
+ * The names in `--only`. A prefix such as "zones" stands for all "zones-…", unless it names a row.
+ *
+ * @throws Error if one isn't offered.
+ */
 export function namesIn(only: string, offered: readonly string[]): string[] {
   return only.split(",").flatMap((text) => {
+    if (offered.includes(text.trim())) return [text.trim()];
     const names = offered.filter((name) => `${name}-`.startsWith(`${text.trim()}-`));
     if (names.length === 0) throw new Error(`--only must be some of ${offered.join(",")}`);
     return names;

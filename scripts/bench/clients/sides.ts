@@ -169,6 +169,7 @@ export function proglog(name: string, checkout?: string): System {
 export const etcd: System = {
   name: "etcd",
   async run(settings, use) {
+    await usePeerPackages();
     const command = ["env", "ETCD_ELECTION_TIMEOUT=5000", "ETCD_LOG_LEVEL=error"];
     const servers = await EtcdCluster.start(settings.within, { command });
     try {

@@ -1,4 +1,4 @@
-/** The clients of NATS, Redis and BullMQ, which are installed when a comparison first needs them. */
+/** The clients of other systems, which are installed when a comparison first needs them. */
 import { join } from "node:path";
 
 import { installOnDemand } from "../../../test/support/on-demand.ts";

@@ -14,9 +14,6 @@ import type { BenchOptions } from "../options.ts";
 import { usePeerPackages } from "../peers/packages.ts";
 import { QueueProcess, createQueue, serversOf, tell } from "./queue-process.ts";
 
-export const redisMissing =
-  "--peer bullmq needs the program redis-server. On Debian: apt-get install redis-server";
-
 /** Undefined if Redis isn't installed. */
 export function redisVersion(): string | undefined {
   const { error, stdout } = spawnSync("redis-server", ["--version"], { encoding: "utf8" });
