@@ -36,4 +36,4 @@ npm(root, "pack", "--pack-destination", vendor);
 cpSync(join(root, "docs", "examples", "starter"), target, { recursive: true });
 npm(target, "install", "--include=dev", "--prefer-offline", `./vendor/${readdirSync(vendor)[0]}`);
 console.log(`\nThe project is in ${target}. There, run npm test, npm start or npm run dev.`);
-console.log("Its guide is node_modules/proglog/docs/guide/starter.md.");
+console.log("Its guide is node_modules/proglog/docs/guide/install.md#start-a-project.");

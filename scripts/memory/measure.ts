@@ -1,6 +1,6 @@
 /**
  * Fills each limit of docs/reference/limits.md that holds memory on a new node, and prints the
- * table for docs/reference/resources.md. It fails if a node outgrows the advised memory. It needs
+ * table for docs/operate/machines.md. It fails if a node outgrows the advised memory. It needs
  * Linux, and a build.
  *
  *     node scripts/memory/measure.ts [PATTERN]

@@ -24,7 +24,7 @@ const settings = {
       title: "Build",
       details: "Generate a TypeScript service with a queue, a worker and tests.",
       linkText: "Start a project",
-      link: "/docs/guide/starter",
+      link: "/docs/guide/install#start-a-project",
     },
     {
       title: "Run",

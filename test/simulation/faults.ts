@@ -105,7 +105,7 @@ export class Faults {
     const images = nodes.map((node) => ({ id: node.id, ...durableImage(node.disk) }));
     const held = images.map(({ voters }) => voters);
     // A learner with a newer log refuses its vote to the node that has promoted it, and can't lead
-    // either (docs/reference/cluster.md#availability).
+    // either (docs/operate/start.md#availability).
     const refusers = images.filter(
       ({ id, voters, lastTerm }) =>
         !voters.includes(id) &&

@@ -1,9 +1,9 @@
-/** Follows "If the disk is full" in docs/operate/storage.md, with the commands that it names. */
-import { readFileSync } from "node:fs";
+/** Follows docs/operate/machines.md#if-the-disk-is-full, with the commands that it names. */
 import { join } from "node:path";
 
 import { expect } from "vitest";
 
+import { sectionAt } from "../../repo/docs/sections.ts";
 import { ask, problemOf } from "../../support/cluster/http-client.ts";
 import { until } from "../../support/cluster/poll.ts";
 import { DiskCluster } from "./disk-cluster.ts";
@@ -11,8 +11,7 @@ import { run } from "./namespace.ts";
 import { hostTest } from "./requirements.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const page = readFileSync(join(root, "docs/operate/storage.md"), "utf8");
-const steps = /^## If the disk is full$[^]*?^## /m.exec(page)?.[0];
+const steps = sectionAt("docs/operate/machines.md#if-the-disk-is-full");
 /** The default sizes, scaled down. On a busy machine, the leader must stay. */
 const flags = `--segment-bytes 1MiB --max-record-bytes 256KiB --raft-log-file-bytes 1MiB
   --raft-log-keep-bytes 2MiB --checkpoint-bytes 1MiB --disk-free-bytes-min 12MiB

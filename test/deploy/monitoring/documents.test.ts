@@ -5,15 +5,15 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { read } from "../../repo/tidy/tree.ts";
+import { blockWith } from "../../e2e/documents/blocks.ts";
 import { skipWithout } from "../../support/needs.ts";
 import { promtool, whyNoPrometheus } from "./promtool.ts";
 
 test("promtool accepts the configuration, with and without the lines for TLS", (context) => {
   skipWithout(context, "prometheus", whyNoPrometheus());
-  const blocks = [...read("docs/operate/monitoring.md").matchAll(/^```yaml\n([^]*?)^```$/gm)];
-  const [plain = "", secure = ""] = blocks.map(([, text = ""]) => text);
-  expect(secure).toContain("tls_config");
+  const plain = blockWith("docs/operate/monitoring.md", "yaml", "scrape_configs");
+  const secure = blockWith("docs/operate/monitoring.md", "yaml", "tls_config");
+  expect(secure).not.toBe(plain);
   const directory = mkdtempSync(join(tmpdir(), "proglog-prometheus-"));
   try {
     for (const text of [plain, plain + secure]) {

@@ -1,7 +1,7 @@
 /** Runs the configurations of docs/operate/proxies.md in nginx, while the leader fails. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -15,19 +15,19 @@ import { briefly, inTime, report, until } from "../../support/cluster/poll.ts";
 import { freePort } from "../../support/cluster/ports.ts";
 import { skipWithout } from "../../support/needs.ts";
 import { TestAuthority } from "../../support/security/certificates.ts";
+import { blockWith } from "../documents/blocks.ts";
 
 const host = "log.example.com";
 const nginx = "/usr/sbin/nginx";
-const page = readFileSync(new URL("../../../docs/operate/proxies.md", import.meta.url), "utf8");
 
-/** Starts nginx with one of the page's texts. Only addresses and paths differ. */
-async function startNginx({ directory, nodes }: TestCluster, block = 0) {
+/** Starts nginx with the page's text that contains `part`. Only addresses and paths differ. */
+async function startNginx({ directory, nodes }: TestCluster, part = "ngx_stream_module") {
   const { ca, cert, key } = await (await TestAuthority.make()).node({ names: [host] });
   const [http, rpc] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
     .map((kind) => `${kind}_temp_path ${kind};`)
     .join("");
-  const text = ([...page.matchAll(/```nginx\n([^`]+)```/g)][block]?.[1] ?? "")
+  const text = blockWith("docs/operate/proxies.md", "nginx", part)
     .replace(/10\.0\.0\.(\d):(\d+)/g, (_, nth, port) =>
       String(nodes[Number(nth) - 1]?.[port === "5000" ? "httpAddr" : "rpcAddr"]),
     )
@@ -192,7 +192,7 @@ test("500 loops and a worker go on through grpc_pass while two of five nodes fai
   skipWithout(context, "nginx", existsSync(nginx) ? undefined : "install nginx");
   const cluster = await TestCluster.start({ nodeCount: 5 });
   onTestFinished(async () => cluster.close());
-  const { ca, rpc } = await startNginx(cluster, 1);
+  const { ca, rpc } = await startNginx(cluster, "worker_rlimit_nofile");
   const client = new Client({ servers: [rpc], discovery: false, tlsCa: ca, tlsServerName: host });
   onTestFinished(async () => client.close());
   const [work, loops] = [await startWork(client, "jobs"), await startLoops(client)];

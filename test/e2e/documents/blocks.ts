@@ -11,6 +11,13 @@ export function blocksOf(path: string): { readonly language: string; readonly te
   }));
 }
 
+/** The first block of a page in this language that contains `part`. */
+export function blockWith(path: string, language: string, part: string): string {
+  const block = blocksOf(path).find((one) => one.language === language && one.text.includes(part));
+  if (block === undefined) throw new Error(`${path} has no ${language} block with ${part}.`);
+  return block.text;
+}
+
 /** The programs of a page, each with the file that the page names before it, and its output. */
 export function programsOf(path: string): Readonly<Record<"name" | "text" | "shown", string>>[] {
   const steps = /`(\w+\.mjs)`[^]*?^```js\n([^]*?)^```$[^]*?^```text\n([^]*?)^```$/gm;

@@ -1,6 +1,6 @@
 /**
- * The commands of docs/operate/bucket.md from its second step on, and of bucket-restore.md, in one
- * go against a real S3 server. Only addresses are replaced.
+ * The commands of docs/operate/bucket.md, in one go against a real S3 server. The test starts that
+ * server itself, so it skips the block that does. Only addresses are replaced.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,10 +23,10 @@ test("the guide's commands bring back a deleted log", async (context) => {
   const cwd = mkdtempSync(join(tmpdir(), "proglog-guide-"));
   const server = await S3Server.start();
   const port = await freePorts(4);
-  const blocks = ["bucket", "bucket-restore"].flatMap((page) =>
-    blocksOf(`docs/operate/${page}.md`),
+  const blocks = blocksOf("docs/operate/bucket.md");
+  const steps = blocks.filter(
+    ({ language, text }) => language === "sh" && !text.includes("GARAGE_CONFIG_FILE="),
   );
-  const [, ...steps] = blocks.filter(({ language }) => language === "sh");
   const commands = [...steps.map(({ text }) => text), "proglog consume --log orders"]
     .join("")
     .replaceAll("s3://records/", server.address(""))

@@ -21,6 +21,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 
 import { Client, json } from "../../../src/index.ts";
 import type { ClientLog, ConsumedRecord, ConsumeOptions } from "../../../src/index.ts";
+import { sectionsOf } from "../../repo/docs/sections.ts";
 import { filesUnder, read, root } from "../../repo/tidy/tree.ts";
 import { TestCluster } from "../../support/cluster/harness.ts";
 import { until } from "../../support/cluster/poll.ts";
@@ -73,9 +74,28 @@ async function run(name: string, args: readonly string[]): Promise<string[]> {
   });
 }
 
+const recipePages = ["docs/recipes.md", "docs/guide/compaction.md"];
+/** A recipe is a section with a `##` heading. */
+const recipes = recipePages.flatMap((page) =>
+  sectionsOf(page).filter(
+    ({ level, anchor, text }) =>
+      level === 2 &&
+      // The recipes for queues are snippets, and nest-module.test.ts runs the one that is code.
+      (page === "docs/recipes.md"
+        ? !/^(recipes-for-queues|more-examples)$/.test(anchor)
+        : text.includes("node docs/examples/")),
+  ),
+);
+
+/** The recipe that starts a program. */
+function recipeOf(program: string): string {
+  const recipe = recipes.find(({ text }) => text.includes(`node docs/examples/${program}`));
+  return recipe?.text ?? expect.unreachable(`no recipe starts ${program}`);
+}
+
 /** The commands with which a recipe starts its program, with the addresses of this cluster. */
-function commandsOf(page: string): string[] {
-  const commands = read(page).match(/^(PORT=\d+ )?node docs\/examples\/.*$/gm) ?? [];
+function commandsOf(program: string): string[] {
+  const commands = recipeOf(program).match(/^(PORT=\d+ )?node docs\/examples\/.*$/gm) ?? [];
   return commands.map((command) =>
     command
       .replace(/PORT=\d+/, "PORT=0")
@@ -229,11 +249,11 @@ test("testing-with-faults.mjs passes its own tests", async () => {
 });
 
 describe("order-service.mjs", () => {
-  const page = "docs/recipes/order-service.md";
+  const program = "order-service.mjs";
 
   /** Starts two copies, as the recipe does, and returns their URLs. */
   async function startCopies(): Promise<string[]> {
-    const copies = commandsOf(page).map((command) => new Program(command));
+    const copies = commandsOf(program).map((command) => new Program(command));
     expect(copies).toHaveLength(2);
     return Promise.all(copies.map(async (copy) => copy.url()));
   }
@@ -248,7 +268,7 @@ describe("order-service.mjs", () => {
 
   test("answers the requests of its recipe as printed", async () => {
     const urls = await startCopies();
-    const text = read(page);
+    const text = recipeOf(program);
     const printed: unknown = JSON.parse(/```json\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
     const requests = [...text.matchAll(/^curl -s (?:-X (\w+) )?'?http:.*?:300(\d)([^'\s]+)/gm)];
     expect(requests).toHaveLength(2);
@@ -288,7 +308,7 @@ describe("order-service.mjs", () => {
 
 test("feature-flags.mjs serves the newest value of a flag, in at most 15 lines", async () => {
   expect(read("docs/examples/feature-flags.mjs").trim().split("\n").length).toBeLessThan(16);
-  const [command = ""] = commandsOf("docs/recipes/feature-flags.md");
+  const [command = ""] = commandsOf("feature-flags.mjs");
   const url = `${await new Program(command).url()}/dark-mode`;
   const served = async (): Promise<unknown> => (await fetch(url)).json();
   for (const value of [true, null]) {
@@ -299,7 +319,7 @@ test("feature-flags.mjs serves the newest value of a flag, in at most 15 lines",
 
 test("nightly-calls.mjs has a schedule, a limit for all copies and a job's state in 30 lines", async () => {
   expect(read("docs/examples/nightly-calls.mjs").trim().split("\n").length).toBeLessThan(31);
-  const [command = ""] = commandsOf("docs/recipes/nightly-calls.md");
+  const [command = ""] = commandsOf("nightly-calls.mjs");
   const copies = [new Program(command), new Program(command)];
   const [url = ""] = await Promise.all(copies.map(async (copy) => copy.url()));
   const nights = client.log("nights");
@@ -331,7 +351,7 @@ test("nightly-calls.mjs has a schedule, a limit for all copies and a job's state
 });
 
 test("standby-worker.mjs takes over from a worker that is stopped, killed or paused", async () => {
-  const [command = ""] = commandsOf("docs/recipes/standby-worker.md");
+  const [command = ""] = commandsOf("standby-worker.mjs");
   const from = await client.endOffset();
   await client.setCursor("worker", from);
   const workers = [1, 2, 3, 4].map(() => new Program(command));
@@ -379,7 +399,7 @@ test("standby-worker.mjs takes over from a worker that is stopped, killed or pau
 });
 
 test("invoice-pipeline.mjs writes each invoice once, however often it is killed", async () => {
-  const [command = ""] = commandsOf("docs/recipes/invoice-pipeline.md");
+  const [command = ""] = commandsOf("invoice-pipeline.mjs");
   const orders = client.log("orders", { create: true });
   const invoices = client.log("invoices", { create: true });
   const customers = Array.from({ length: 100 }, (_, nth) => `customer ${nth}`);
@@ -407,7 +427,7 @@ test("invoice-pipeline.mjs writes each invoice once, however often it is killed"
 });
 
 test("publish-changes.mjs and copy-table.mjs lose and repeat nothing when they are killed", async () => {
-  const [publish = "", copy = ""] = commandsOf("docs/recipes/change-data-capture.md");
+  const [publish = "", copy = ""] = commandsOf("publish-changes.mjs");
   const changes = Array.from({ length: 120 }, (_, nth) => ({
     key: `${nth % 7}`,
     row: nth % 5 === 4 ? null : { nth },
@@ -459,7 +479,7 @@ test("publish-changes.mjs and copy-table.mjs lose and repeat nothing when they a
 
 describe("audit-page.mjs", () => {
   const start = async (): Promise<string> => {
-    const [command = ""] = commandsOf("docs/recipes/audit-page.md");
+    const [command = ""] = commandsOf("audit-page.mjs");
     return new Program(command).url();
   };
 
@@ -504,14 +524,14 @@ describe("audit-page.mjs", () => {
 });
 
 test("erasing-data.mjs erases a person, even if a backup brings the key back", async () => {
-  const page = "docs/recipes/erasing-data.md";
-  const [command = ""] = commandsOf(page);
+  const program = "erasing-data.mjs";
+  const [command = ""] = commandsOf(program);
   const [, name = "", ...args] = command.split(" ");
   const [keys = ""] = args;
   const from = await client.endOffset();
   const withoutOffsets = (lines: readonly string[]): string[] =>
     lines.map((line) => line.replace(/^\d+/, ""));
-  const printed = /```text\n([\s\S]*?)\n```/.exec(read(page))?.[1]?.split("\n") ?? [];
+  const printed = /```text\n([\s\S]*?)\n```/.exec(recipeOf(program))?.[1]?.split("\n") ?? [];
   const lines = await run(name.replace("docs/examples/", ""), args);
   expect(withoutOffsets(lines)).toEqual(withoutOffsets(printed));
 
@@ -525,21 +545,17 @@ test("erasing-data.mjs erases a person, even if a backup brings the key back", a
   expect(readdirSync(keys)).not.toContain(`${erased}.key`);
 });
 
-test("all programs are run, and a recipe or the index links to each", () => {
+test("all programs are run, and a page with recipes links to each", () => {
   // test/e2e/package/starter.test.ts runs the starter.
   const programs = filesUnder("docs/examples")
     .filter((path) => !/\/(starter|workflows)\//.test(path))
     .map((path) => path.split("/").at(-1) ?? "");
   expect([...ran].sort()).toEqual(programs.sort());
-  const pages = ["docs/README.md", ...filesUnder("docs/recipes")].map(read).join("\n");
+  const pages = recipePages.map(read).join("\n");
   expect(programs.filter((name) => !pages.includes(`examples/${name})`))).toEqual([]);
 });
 
-// The recipes for queues are snippets, which client-docs and nest-module run.
-const recipes = filesUnder("docs/recipes").filter((path) => !path.endsWith("/queue-recipes.md"));
-
-test.each(recipes)("%s shows its program as it is", (path) => {
-  const text = read(path);
+test.each(recipes)("$anchor shows its program as it is", ({ text }) => {
   const started = [...text.matchAll(/node (docs\/examples\/\S+)/g)].map(
     ([, program = ""]) => program,
   );

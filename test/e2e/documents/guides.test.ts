@@ -1,7 +1,8 @@
 /**
- * The TypeScript blocks of a guide are one program. All these programs compile with the starter's
- * options, and print what their pages show when they run one after the other on one cluster. Only
- * addresses and directories are replaced. The types come from dist, so this needs a full build.
+ * In a guide, a TypeScript block that imports a client or `startNode` starts a program, and the
+ * blocks after it continue that program. All programs compile with the starter's options, and print
+ * what their pages show when they run one after the other on one cluster. Only addresses and
+ * directories are replaced. The types come from dist, so this needs a full build.
  */
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -27,13 +28,17 @@ import { runBlock } from "./blocks.ts";
 const pages = [...filesUnder("docs/guide"), "docs/reference/appends.md"];
 /** Each of their blocks stands alone, and has a test that gives it a cluster of its own. */
 const runsElsewhere = /\/(testing-your-program|chat-streams)\.md$/;
+const startsProgram = /^import \{[^}]*\b(Client|HttpClient|startNode)\b/m;
 
 const programs = pages.flatMap((page) => {
   const blocks = [...read(page).matchAll(/^```ts\n([^]*?)^```$(?:\n\n```text\n([^`]*)```)?/gm)];
-  if (blocks.length === 0) return [];
-  const groups = runsElsewhere.test(page) ? blocks.map((block) => [block]) : [blocks];
-  return groups.map((group) => ({
+  const starts = blocks.flatMap(([, text = ""], at) =>
+    at === 0 || runsElsewhere.test(page) || startsProgram.test(text) ? at : [],
+  );
+  const groups = starts.map((start, nth) => blocks.slice(start, starts[nth + 1]));
+  return groups.map((group, nth) => ({
     page,
+    number: nth + 1,
     text: group.map(([, text]) => text).join("\n"),
     shown: group.map(([, , shown]) => shown).join(""),
   }));
@@ -55,16 +60,21 @@ test("the programs have no type errors", () => {
   expect(ts.formatDiagnostics(errors, host)).toBe("");
 });
 
-test("no other guide or example uses a program's logs, so they can run in any order", () => {
+test("no other program, guide or example uses a program's logs, so they can run in any order", () => {
   const opening = /(?:client\.log(?:<.*?>)?|createLog)\("([^"]+)"/g;
   const logsIn = (text: string): unknown[] =>
     Array.from(text.matchAll(opening), ([, name]) => name);
-  const others = [...pages, ...filesUnder("docs/recipes"), ...filesUnder("docs/examples")];
+  const others = [...pages, "docs/recipes.md", ...filesUnder("docs/examples")];
   const uses = others.flatMap((other) => logsIn(read(other)).map((log) => ({ other, log })));
   expect(runnable.length).toBeGreaterThanOrEqual(25);
-  for (const { page, text } of runnable) {
+  for (const { page, number, text } of runnable) {
     const own = logsIn(text);
-    const shared = uses.filter(({ other, log }) => other !== page && own.includes(log));
+    const neighbours = runnable
+      .filter((other) => other.page === page && other.number !== number)
+      .flatMap((other) => logsIn(other.text).map((log) => ({ other: other.number, log })));
+    const shared = [...uses, ...neighbours].filter(
+      ({ other, log }) => other !== page && own.includes(log),
+    );
     expect(shared, page).toEqual([]);
   }
 });
@@ -78,7 +88,7 @@ describe("on one cluster", () => {
   afterAll(async () => cluster.close());
   showLogsOnFailure(() => cluster);
 
-  test.for(runnable)("$page prints what it shows", async ({ text, shown }) => {
+  test.for(runnable)("$page, program $number, prints what it shows", async ({ text, shown }) => {
     const ours = text
       .replace(/127\.0\.0\.1:840(\d)\b/g, (_, nth) => cluster.node(Number(nth)).rpcAddr)
       .replace(/http:\/\/127\.0\.0\.1:500(\d)\b/g, (_, nth) => cluster.node(Number(nth)).httpUrl)

@@ -10,11 +10,12 @@ import ts from "typescript";
 import { expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../src/index.ts";
-import { read, root } from "../../repo/tidy/tree.ts";
+import { root } from "../../repo/tidy/tree.ts";
 import { TestCluster } from "../../support/cluster/harness.ts";
 import { skipWithout } from "../../support/needs.ts";
 import { installedClients } from "../kafka/installed-clients.ts";
 import { outputOf } from "../kafka/kafka-cluster.ts";
+import { blockWith } from "./blocks.ts";
 
 /** It is closed in the middle of a job, and must then end by itself. */
 const application = `
@@ -59,8 +60,7 @@ test("the NestJS module runs a job, shows its state, and lets it end at shutdown
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
 
   const { rpcAddr } = cluster.node(0);
-  const [, printed = ""] =
-    /^```ts\n([^]*?)^```$/m.exec(read("docs/recipes/queue-recipes.md")) ?? [];
+  const printed = blockWith("docs/recipes.md", "ts", "@nestjs/common");
   expect(printed).toContain("127.0.0.1:8400");
   const files = {
     "package.json": JSON.stringify({ type: "module" }),

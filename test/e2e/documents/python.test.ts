@@ -12,15 +12,18 @@ import { Client } from "../../../src/index.ts";
 import { root } from "../../repo/tidy/tree.ts";
 import { TestCluster } from "../../support/cluster/harness.ts";
 import { skipWithout } from "../../support/needs.ts";
-import { blocksOf } from "./blocks.ts";
+import { blockWith } from "./blocks.ts";
 
+const page = "docs/guide/other-languages.md";
 const run = promisify(execFile);
 /** Another Python in the path wouldn't find Debian's packages. */
 const python = "/usr/bin/python3";
 
 test("the Python program prints what the guide shows, through any node", async (context) => {
-  const blocks = blocksOf("docs/guide/other-languages.md").map(({ text }) => text);
-  const [install = "", generate = "", program = "", shown] = blocks;
+  const install = blockWith(page, "sh", "apt-get");
+  const generate = blockWith(page, "sh", "protoc -I");
+  const program = blockWith(page, "python", "import grpc");
+  const shown = blockWith(page, "text", "");
   const isInstalled =
     ["protoc", "grpc_python_plugin"].every((tool) => existsSync(`/usr/bin/${tool}`)) &&
     spawnSync(python, ["-c", "import grpc, google.protobuf"]).status === 0;
@@ -47,8 +50,7 @@ test("the Python program prints what the guide shows, through any node", async (
 
 test("Python consumers share a log with one in JavaScript, as they come and go", async (context) => {
   skipWithout(context, "grpc", existsSync(python) ? undefined : "apt-get install python3");
-  const blocks = blocksOf("docs/guide/other-languages.md");
-  const program = blocks.find(({ text }) => text.includes("/cursors/mileage"))?.text ?? "";
+  const program = blockWith(page, "python", "/cursors/mileage");
   const cluster = await TestCluster.start({ nodeCount: 1 });
   onTestFinished(async () => cluster.close());
   const ours = program.replace("http://127.0.0.1:5000", cluster.node(0).httpUrl);

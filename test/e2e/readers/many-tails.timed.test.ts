@@ -20,7 +20,8 @@ const recordCount = 200;
 const openedAtOnce = 100;
 const rpcConnectionCount = 4;
 /**
- * The memory for a reader that keeps up (docs/reference/resources.md), plus the heap's noise.
+ * The memory for a reader that keeps up (docs/operate/machines.md#memory-for-readers), plus the
+ * heap's noise.
  */
 const grownMebibytesMax = tailCount * 0.3 + 150;
 

@@ -34,7 +34,7 @@ const perSurface = 10;
 const streamsMax = 2 * perSurface + 2;
 const recordBytes = 1_000;
 const batchCount = 1_000;
-/** The memory for a reader that has stopped (docs/reference/resources.md). */
+/** The memory for a reader that has stopped (docs/operate/machines.md#memory-for-readers). */
 const stoppedMebibytesMax = 2;
 /** Normal changes of the heap while 100 MB are appended and read. */
 const breathMebibytes = 160;

@@ -21,9 +21,9 @@ import { TestAuthority } from "../../support/security/certificates.ts";
 import { accessContent, tokenOf } from "../../support/security/tokens.ts";
 import { blocksOf } from "../documents/blocks.ts";
 
-const blocks = ["webhooks", "ship-logs"].flatMap((page) => blocksOf(`docs/guide/${page}.md`));
+const blocks = blocksOf("docs/guide/webhooks.md");
 
-/** The first code block of the guides that contains `part`. */
+/** The first code block of the guide that contains `part`. */
 export function example(part: string): string {
   return present(
     blocks.find(({ text }) => text.includes(part)),

@@ -1,5 +1,5 @@
 /**
- * Disks that are as small as docs/operate/storage.md allows: the records, two more segments, and a
+ * Disks that are as small as docs/operate/machines.md allows: the records, two more segments, and a
  * fixed amount for everything else. One log fills most of them (filler-log.ts).
  */
 import { SeededRandom } from "../../../src/testing/seeded-random.ts";

@@ -1,4 +1,4 @@
-/** The access files that docs/operate/identity-providers.md prints. */
+/** The access files that docs/operate/signed-tokens.md prints. */
 import { parse } from "yaml";
 
 import { plainCaller } from "../../../src/common/caller.ts";
@@ -6,10 +6,10 @@ import { systemClock as clock } from "../../../src/common/system.ts";
 import { Access } from "../../../src/security/access.ts";
 import type { Permissions } from "../../../src/security/permissions.ts";
 import { SignedTokens } from "../../../src/security/signed-tokens.ts";
-import { read } from "../../repo/tidy/tree.ts";
+import { sectionAt } from "../../repo/docs/sections.ts";
 
 export function sectionOf(provider: string): string {
-  return read("docs/operate/identity-providers.md").split(`## ${provider}\n`)[1] ?? "";
+  return sectionAt(`docs/operate/signed-tokens.md#${provider.toLowerCase()}`);
 }
 
 /** What a token may do by a section's file, in a call that reads `chats` by key. */

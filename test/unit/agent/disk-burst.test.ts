@@ -1,5 +1,5 @@
 /**
- * Appends on a disk of the size that docs/operate/storage.md recommends, scaled down. Writes in a
+ * Appends on a disk of the size that docs/operate/machines.md recommends, scaled down. Writes in a
  * burst may be refused, but enough space must stay free to delete old segments. Steady writes must
  * never be refused.
  */

@@ -30,7 +30,7 @@ import {
 } from "../../../src/storage/raft-log/raft-file.ts";
 
 /** Prettier pads the cells of tables. One space is enough here. */
-const text = ["internals/formats.md", "reference/record-batches.md"]
+const text = ["internals/formats.md", "reference/grpc.md"]
   .map((page) => readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8"))
   .join("")
   .replace(/ {2,}/g, " ");
@@ -83,7 +83,7 @@ describe("docs/internals/formats.md", () => {
   test("describes a record as it is encoded", () => {
     const record = { value: Buffer.from('"v"'), key: "key", headers: { n: "w" }, json: true };
     const bytes = encodeRecords([record]);
-    expect(decodedBy("# The bytes of a record batch", bytes)).toEqual({
+    expect(decodedBy("## The bytes of a record batch", bytes)).toEqual({
       "bytes that follow this field": bytes.length - 4,
       attributes: 7,
     });

@@ -1,6 +1,6 @@
 /**
  * What `client.apply()` takes and returns: a description of logs with their queues and schedules,
- * and the changes that it needs. See docs/guide/settings-as-code.md.
+ * and the changes that it needs. See docs/guide/production.md#settings-as-code.
  */
 import type { LogSettings } from "../../../common/api/log-description.ts";
 import type { ScheduleRule } from "../../../common/api/queues/schedules.ts";

@@ -163,7 +163,7 @@ export class ClientBase<K extends Kinds, Named extends Log<K>> extends Log<K> {
 
   /**
    * Creates the described logs, queues and schedules, and changes the fields that differ. It
-   * deletes queues and schedules only with `prune`. See docs/guide/settings-as-code.md.
+   * deletes queues and schedules only with `prune`. See docs/guide/production.md#settings-as-code.
    *
    * @returns The changes. If nothing differs, the list is empty.
    * @throws ProglogError `invalid-request` with the path of an invalid field, or `unsafe-change` if

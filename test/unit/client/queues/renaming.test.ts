@@ -1,5 +1,4 @@
 /** Follows the steps of "Rename a queue" in docs/guide/production.md, with the page's own code. */
-import { readFileSync } from "node:fs";
 import { PassThrough } from "node:stream";
 import { compileFunction } from "node:vm";
 
@@ -8,10 +7,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { runProglog } from "../../../../src/cli/proglog/command-line.ts";
 import { GiveUp, RetryAfter } from "../../../../src/index.ts";
 import { TestCluster } from "../../../../src/testing/index.ts";
+import { sectionAt } from "../../../repo/docs/sections.ts";
 import { surroundingsOf } from "../../cli/proglog/run-with.ts";
 
-const page = readFileSync(new URL("../../../../docs/guide/production.md", import.meta.url), "utf8");
-const section = page.slice(page.indexOf("## Rename a queue"), page.indexOf("## Schema evolution"));
+const section = sectionAt("docs/guide/production.md#rename-a-queue");
 
 /** Starts the old release, and leaves it with a job in each state. */
 async function start() {

@@ -1,6 +1,6 @@
 /**
  * How markers reveal that a copy of the cluster has written to its bucket, and how the cluster
- * recovers (docs/reference/bucket.md).
+ * recovers (docs/operate/bucket.md).
  */
 import { expect, test } from "vitest";
 

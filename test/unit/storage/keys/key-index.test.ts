@@ -342,7 +342,7 @@ test.each([3, 7, 20])(
       bytesMax = Math.max(bytesMax, index.bytes);
     }
     await index.close();
-    // docs/reference/resources.md has these figures.
+    // docs/operate/machines.md has these figures.
     expect(bytesMax).toBeLessThan(2.5 * keptCount * rowCount * (keyBytes + 10));
     expect(bytesMax).toBeGreaterThan(keptCount * rowCount * keyBytes);
   },
