@@ -82,3 +82,7 @@ test("the links in released alerts and messages lead to a section", () => {
   );
   expect(broken).toEqual([]);
 });
+
+test("the page that released charts name for an upgrade exists", () => {
+  expect(read("docs/reference/releases.md")).toMatch(/^# Upgrade /);
+});

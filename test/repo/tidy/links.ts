@@ -73,8 +73,20 @@ export function linksOf(page: string, text: string): Link[] {
   return links;
 }
 
-/** The links of these pages that lead to no file or no heading under `root`. */
-export function brokenLinks(root: string, pages: readonly string[]): Link[] {
+/** The pages that any file names by their path from the root, as messages and comments do. */
+export function mentionsOf(file: string, text: string): Link[] {
+  return Array.from(
+    text.matchAll(/(?<![\w./-])(docs\/[\w/-]+\.md)(#[\w-]+)?/g),
+    ([, path = "", hash = ""]) => ({ page: file, path, hash, isNamed: true }),
+  );
+}
+
+/** The links that lead to no file or no heading under `root`: by default, those of the pages. */
+export function brokenLinks(
+  root: string,
+  pages: readonly string[],
+  links?: readonly Link[],
+): Link[] {
   const texts = pages.map((page) => [page, readFileSync(join(root, page), "utf8")] as const);
   const headings = new Set(
     texts.flatMap(([page, text]) =>
@@ -84,11 +96,9 @@ export function brokenLinks(root: string, pages: readonly string[]): Link[] {
       ),
     ),
   );
-  return texts
-    .flatMap(([page, text]) => linksOf(page, text))
-    .filter(({ path, hash }) =>
-      hash !== "" && path.endsWith(".md")
-        ? !headings.has(path + hash)
-        : !existsSync(join(root, path)),
-    );
+  return (links ?? texts.flatMap(([page, text]) => linksOf(page, text))).filter(({ path, hash }) =>
+    hash !== "" && path.endsWith(".md")
+      ? !headings.has(path + hash)
+      : !existsSync(join(root, path)),
+  );
 }

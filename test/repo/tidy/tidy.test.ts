@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
 import config, { stages } from "../../../vitest.config.ts";
-import { brokenLinks, isSourceTour, linksOf } from "./links.ts";
+import { brokenLinks, isSourceTour, linksOf, mentionsOf } from "./links.ts";
 import { filesUnder, read, root, sourceFiles } from "./tree.ts";
 
 const columnsMax = 100;
@@ -103,6 +103,12 @@ describe("documents", () => {
 
   test("have no broken links", () => {
     expect(brokenLinks(root, documents)).toEqual([]);
+  });
+
+  test("have each page and heading that a message, an alert, the chart or a comment names", () => {
+    const mentions = ours.flatMap((path) => mentionsOf(path, read(path)));
+    expect(mentions.map(({ page }) => page)).toContain("deploy/helm/proglog/templates/_update.tpl");
+    expect(brokenLinks(root, documents, mentions)).toEqual([]);
   });
 
   test("link only to the package's files, if they are in the package", () => {
