@@ -113,7 +113,7 @@ describe("what each call does without a quorum", () => {
     "a record's `commit()`": [async () => taken.client.commit()],
     "`consume({ follow: true })`": [async () => countOf(client.consume({ follow: true }))],
     "`consume()`": [async () => countOf(client.consume())],
-    "`consume` from `latest`, `-n` or a `Date`": [
+    "`consume` from `latest`, `-n` or a time": [
       async () => countOf(client.consume({ from: "latest" })),
       async () => countOf(client.consume({ from: -5 })),
       async () => countOf(client.consume({ from: new Date(0) })),
@@ -165,7 +165,7 @@ describe("what each call does without a quorum", () => {
     "a record's `commit()`": [async () => taken.http.commit()],
     "`consume({ follow: true })`": [async () => countOf(http.consume({ follow: true }))],
     "`consume()`": [async () => countOf(http.consume())],
-    "`consume` from `latest`, `-n` or a `Date`": [
+    "`consume` from `latest`, `-n` or a time": [
       async () => countOf(http.consume({ from: "latest" })),
       async () => countOf(http.consume({ from: -5 })),
     ],
