@@ -107,6 +107,7 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     "replay from a timestamp": "/guide/cursors.html#replay-from-a-timestamp",
     "skip a record that crashes my consumer": "/troubleshooting.html#skip-a-record",
     "copy a log to another cluster": "/guide/faq.html#how-do-i-copy",
+    workflow: "/guide/workflows.html",
   })) {
     expect((await find(page, query))[0], query).toContain(best);
   }

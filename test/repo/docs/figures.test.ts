@@ -45,6 +45,6 @@ test("the README has the figures for cloud disks", () => {
   expect(readme).toContain(`only ${least} to ${most} on one hot key`);
 });
 
-test("the README has at most 1150 words", () => {
-  expect(readme.trim().split(" ").length).toBeLessThanOrEqual(1150);
+test("the README has at most 1000 words", () => {
+  expect(readme.trim().split(" ").length).toBeLessThanOrEqual(1000);
 });
