@@ -5,6 +5,8 @@ export interface Subject {
   readonly file: string;
   readonly title: string;
   readonly summary: string;
+  /** Follows the summary on the subject's own page. */
+  readonly note?: string;
   /** The names that open the page, in order. The others follow alphabetically. */
   readonly main: readonly string[];
   /** Matches `PATH#NAME` of the other names, where PATH is the declaring file under src. */
@@ -31,6 +33,7 @@ export const subjects: readonly Subject[] = [
     file: "typed-logs.md",
     title: "Typed logs",
     summary: "Store JSON values, and validate them with a schema.",
+    note: "A typed log takes `Input` values, and its records have an `Output` in `data`.",
     main: ["TypedLog"],
     others: /\/typed\/|#(Json|Schema)Options/,
   },
@@ -74,7 +77,7 @@ export const subjects: readonly Subject[] = [
     title: "Embedded node",
     summary: "Run a node inside your own process.",
     main: ["startNode", "EmbeddedNode", "RunningNode", "NodeOptions"],
-    others: /#(Logger|Membership|MemberRole)/,
+    others: /#(GivenOptions|Logger|Membership|MemberRole)/,
   },
   {
     file: "http-client.md",
@@ -90,6 +93,24 @@ export const subjects: readonly Subject[] = [
     main: ["TestCluster", "TestClusterOptions", "TestNode"],
     others: /^testing\//,
   },
+];
+
+/**
+ * If several types share a member, the first of these that has it describes it. After them come the
+ * main names, and then the other types in reading order.
+ */
+export const preferredHomes: readonly string[] = [
+  "CallOptions",
+  "AppendOptions",
+  "BatchReceipt",
+  "RecordInput",
+  "LogSettings",
+  "ScheduleRule",
+  "JobStatus",
+  "RunningWorker",
+  "ConsumedRecord",
+  "HttpRecord",
+  "HttpReceipt",
 ];
 
 /** The page that describes a name, given the file that declares it. */

@@ -36,9 +36,33 @@ export function codeIn(cell: string | undefined): string {
   return /^`([^`]+)`$/.exec(cell ?? "")?.[1] ?? "";
 }
 
-/** The names of the members that the API reference lists for a type. */
+let apiSections: readonly string[] | undefined;
+
+/** The text of a type's section in the API reference. Empty if there is none. */
+function apiSectionOf(type: string): string {
+  apiSections ??= filesUnder("docs/reference/api").flatMap((path) => read(path).split("\n## "));
+  return apiSections.find((text) => text.startsWith(`${type}\n`)) ?? "";
+}
+
+/** The names of the members that a type's section describes itself. */
+function describedIn(type: string): string[] {
+  const item = new RegExp(`^- \`(?:${type}\\.)?(\\w+|\\[[\\w.]+]|"[^"]+")(?:\\??:|[(<])`, "gm");
+  const names = [...apiSectionOf(type).matchAll(item)].map(([, name = ""]) => name);
+  return names.filter((name) => name !== type);
+}
+
+/**
+ * The names of the members that a reader finds from a type's section in the API reference: there,
+ * or by following its links. A name after "As in" counts only if the linked section describes it.
+ */
 export function membersIn(type: string): string[] {
-  const sections = filesUnder("docs/reference/api").flatMap((path) => read(path).split("\n## "));
-  const section = sections.find((text) => text.startsWith(`${type}\n`)) ?? "";
-  return section.match(/(?<=^- `)\w+/gm) ?? [];
+  const section = apiSectionOf(type);
+  const bases = section.match(/(?<=^(- `extends |- All members of \[|An alias of \[))\w+/gm) ?? [];
+  const shared = [...section.matchAll(/^- As in \[(\w+)](.+)/gm)].flatMap(
+    ([, home = "", list = ""]) => {
+      const named: string[] = list.match(/(?<=[:,] `)(\w+|\[[\w.]+])/g) ?? [];
+      return describedIn(home).filter((name) => named.includes(name));
+    },
+  );
+  return [...new Set([...describedIn(type), ...shared, ...bases.flatMap(membersIn)])];
 }
