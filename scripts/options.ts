@@ -10,7 +10,12 @@ import { join, resolve } from "node:path";
 import { format, resolveConfig } from "prettier";
 
 import { durationPattern } from "../src/common/text/duration.ts";
-import { allowedText, defaultText, plainText } from "../src/agent/options/option-kinds.ts";
+import {
+  allowedText,
+  defaultText,
+  plainText,
+  rangeText,
+} from "../src/agent/options/option-kinds.ts";
 import type { OptionRow, OptionRows } from "../src/agent/options/option-kinds.ts";
 import { optionGroups, optionTable } from "../src/agent/options/option-table.ts";
 import { environmentNameOf, flagOf } from "../src/agent/options/options.ts";
@@ -39,12 +44,27 @@ function tableOf(rows: OptionRows): string {
   const lines = Object.entries(rows).map(([key, row]) => {
     const names = [`--${flagOf(key)}`, environmentNameOf(key), ...(row.isNotInFile ? [] : [key])];
     const gateway = row.isForGateways === true ? "yes" : "";
-    return [names.map(code).join("<br>"), row.help, defaultText(row), allowedText(row), gateway];
+    return [names.map(code).join("<br>"), row.help, defaultText(row), allowedCell(row), gateway];
   });
   const head = ["option", "meaning", "default", "allowed values", "gateway"];
   return [head, head.map(() => "---"), ...lines]
     .map((cells) => `| ${cells.join(" | ")} |`)
     .join("\n");
+}
+
+/** Shorter than in an error message, because the page says once how to write each kind of value. */
+function allowedCell(row: OptionRow): string {
+  switch (row.kind) {
+    case "integer":
+    case "bytes":
+    case "duration":
+      return `${row.orZero === true ? "0, or " : ""}${rangeText(row)}`;
+    case "address":
+    case "listenAddress":
+      return "host:port";
+    default:
+      return allowedText(row).replace(", separated by commas", "");
+  }
 }
 
 function code(text: string): string {

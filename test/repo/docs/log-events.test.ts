@@ -3,9 +3,10 @@
  */
 import { beforeAll, expect, test } from "vitest";
 
+import { read } from "../tidy/tree.ts";
 import { findLogEvents } from "./log-calls.ts";
 import type { LogEvent } from "./log-calls.ts";
-import { tablesOf } from "./tables.ts";
+import { rowsUnder } from "./tables.ts";
 
 /** Compiling src takes some seconds, and longer on a busy machine. */
 const compileMsMax = 120_000;
@@ -15,12 +16,19 @@ function namesIn(cell: string | undefined): string[] {
   return [...(cell ?? "").matchAll(/`([^`]+)`/g)].map(([, name = ""]) => name);
 }
 
-const listed = tablesOf("docs/reference/log-events.md")
-  .filter(({ header }) => header.join() === "event,level,fields,meaning")
-  .flatMap(({ rows }) => rows)
-  .flatMap(([events, levels = "", fields]) =>
-    namesIn(events).map((name) => ({ name, levels, fields: namesIn(fields) })),
-  );
+const path = "docs/reference/log-events.md";
+
+const explained = rowsUnder(path, "event", "level", "fields", "meaning").flatMap(
+  ([events, levels = "", fields, meaning = ""]) =>
+    namesIn(events).map((name) => ({ name, levels, fields: namesIn(fields), meaning })),
+);
+
+/** The events below `warn`, which the page only names, in one paragraph for each level. */
+const named = [...read(path).matchAll(/^At `(info|debug)`:([^.]+)/gm)].flatMap(
+  ([, levels = "", events]) => namesIn(events).map((name) => ({ name, levels })),
+);
+
+const listed = [...explained, ...named];
 
 let logged: ReadonlyMap<string, LogEvent>;
 
@@ -40,12 +48,16 @@ test("each event has the level that is listed", () => {
 });
 
 test("each event has the fields that are listed", () => {
-  const missing = listed.flatMap(({ name, fields }) => {
+  const missing = explained.flatMap(({ name, fields }) => {
     const known = logged.get(name)?.fields;
     if (known === undefined) return [];
     return fields.filter((field) => !known.has(field)).map((field) => `${name}: ${field}`);
   });
   expect(missing).toEqual([]);
+});
+
+test("each warning and error is explained", () => {
+  expect(explained.filter(({ meaning }) => meaning === "")).toEqual([]);
 });
 
 test("names are in kebab-case", () => {
