@@ -1,5 +1,5 @@
 /**
- * Budgets the process's file descriptors (ADR-0058). Each connection takes one, and a node that
+ * Budgets the process's file descriptors (ADR-0071). Each connection takes one, and a node that
  * can't open a file of its log has to stop.
  *
  * Invariant: the shares and the reserve together stay within the limit.

@@ -1,5 +1,5 @@
 /**
- * A map and a set for calls in flight, of which a connection often has only one (ADR-0104). V8
+ * A map and a set for calls in flight, of which a connection often has only one (ADR-0083). V8
  * allocates a new table whenever a `Map` or a `Set` becomes empty, and for a long-lived one it does
  * so in the old generation. These keep their oldest member in a field instead.
  *

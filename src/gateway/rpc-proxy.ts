@@ -1,5 +1,5 @@
 /**
- * A gateway's gRPC port: a TCP proxy that passes each connection to one member (ADR-0115).
+ * A gateway's gRPC port: a TCP proxy that passes each connection to one member (ADR-0012).
  *
  * It never reads or changes the bytes, so the member handles TLS and permissions. A client can't
  * choose another member by itself. So if its member hangs or is cut off, the proxy closes the

@@ -1,5 +1,5 @@
 /**
- * The codes that each API may send while the leader is missing, slow or deposed (ADR-0111).
+ * The codes that each API may send while the leader is missing, slow or deposed (ADR-0033).
  *
  * Handlers choose the code that describes what has happened. But clients retry different codes for
  * each API, and pass any other code to their program, which often ends. So every answer goes

@@ -93,7 +93,7 @@ export class Session {
   /**
    * Takes the SASL message. A token that can't be checked now seems to be accepted, but the
    * connection ends before its next request. Clients then connect again, while kafkajs gives up
-   * after any failure of the exchange itself, even a close (ADR-0078).
+   * after any failure of the exchange itself, even a close (ADR-0020).
    */
   async authenticate(message: Buffer): Promise<"accepted" | "refused"> {
     await this.auth.identify({ token: this.#tokenIn(message.toString()), caller: this.#caller });

@@ -1,6 +1,6 @@
 /**
  * Shortens a follower's timers if its leader's address refuses connections, as after a crash of
- * that process (rule R-E17, ADR-0116). The follower then waits for one missed heartbeat instead of
+ * that process (rule R-E17). The follower then waits for one missed heartbeat instead of
  * an election timeout.
  *
  * The report may be a false alarm, so only timers change. Any message from the leader undoes it,

@@ -1,5 +1,5 @@
 /**
- * Tracks which voters have free disk space (rule R-E15, ADR-0092).
+ * Tracks which voters have free disk space (rule R-E15, ADR-0107).
  *
  * Deleting records takes a committed entry, so a quorum must always be able to store a few more
  * entries. Each disk keeps a reserve for that. Free space beyond the reserve is called "spare".

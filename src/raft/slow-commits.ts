@@ -1,5 +1,5 @@
 /**
- * Hands leadership over if commits take longer than clients will wait (rule R-E14, ADR-0080).
+ * Hands leadership over if commits take longer than clients will wait (rule R-E14, ADR-0107).
  *
  * A leader can't tell whether it is the cause. So if the other voters form a quorum, it lets one of
  * them try. If that doesn't help, the pause between handovers doubles each time. Vote responses

@@ -1,6 +1,6 @@
 /**
  * Decides when pending writes are proposed: at the end of the event loop's current turn, or a
- * little later if the leader is short of CPU time (ADR-0104). Each entry costs every node a sync
+ * little later if the leader is short of CPU time (ADR-0083). Each entry costs every node a sync
  * and some messages, so fewer, larger entries leave more time for requests.
  *
  * A "step" is a callback that proposes writes. Invariants: steps run in the order in which they

@@ -97,7 +97,7 @@ export function withAdvancedCounters(
 
 /**
  * Marks a new cluster as the replacement of another one, so that clients never return there
- * (ADR-0073). It also replaces the clusters that `source` had replaced.
+ * (ADR-0057). It also replaces the clusters that `source` had replaced.
  *
  * @param replacedId Undefined if the new cluster is only a copy.
  */

@@ -1,6 +1,6 @@
 /**
  * Handles the entries that `recover` drops: checks that they may be dropped, counts their contents,
- * and keeps a copy of their Raft files (ADR-0059).
+ * and keeps a copy of their Raft files (ADR-0016).
  */
 import type { Entry } from "../raft/index.ts";
 import { decodeConditions, decodeParts } from "../state-machine/command.ts";

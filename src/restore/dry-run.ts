@@ -1,5 +1,5 @@
 /**
- * Tries to apply the entries after a stopped node's checkpoint, to find one that fails (ADR-0059).
+ * Tries to apply the entries after a stopped node's checkpoint, to find one that fails (ADR-0016).
  *
  * It runs the code of a recovery, and changes nothing on disk.
  */

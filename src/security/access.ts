@@ -1,6 +1,6 @@
 /**
  * Access control of a running server: its current rules, and the calls that depend on them
- * (ADR-0068). This module reads no file and has no timer. agent/access-watch.ts does that.
+ * (ADR-0020). This module reads no file and has no timer. agent/access-watch.ts does that.
  *
  * Invariant: new rules never open the server to everybody, and never lock its own token out.
  */

@@ -1,5 +1,5 @@
 /**
- * The remembered idempotency keys from format 8 on (ADR-0103).
+ * The remembered idempotency keys from format 8 on (ADR-0011).
  *
  * Keys are numbered in the order of their appends, and packed into pages of digests. A full page
  * never changes, so a checkpoint writes it once. The page's row is also its only copy in memory.

@@ -53,7 +53,7 @@ export interface ProducerSequence {
   readonly maySkip?: boolean | undefined;
   /**
    * If true, the append is refused unless the producer's append with the previous sequence added
-   * records to the log (ADR-0097, format 7). False sets no condition, but unlike undefined, it asks
+   * records to the log (ADR-0070, format 7). False sets no condition, but unlike undefined, it asks
    * the leader to say in its receipt whether it supports chaining.
    */
   readonly isChained?: boolean | undefined;

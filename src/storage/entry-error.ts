@@ -1,6 +1,6 @@
 /**
  * The error for an intact entry that can't be applied. All members apply the same entries, so it
- * may stop every node at every start (ADR-0059).
+ * may stop every node at every start (ADR-0016).
  */
 import { InvariantError } from "../common/assert.ts";
 import { errorText, isError } from "../common/realms.ts";

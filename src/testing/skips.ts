@@ -1,6 +1,6 @@
 /**
  * Skips time in a test. While nothing happens, all machines sleep together until just before the
- * next thing is due. Nodes already cope with that, because a laptop sleeps too (ADR-0058).
+ * next thing is due. Nodes already cope with that, because a laptop sleeps too (ADR-0036).
  *
  * In a sleep, the monotonic clocks stand still, and so do heartbeats, leases and long polls. Only
  * the cluster's time and due timers (common/clock.ts) move on. Between sleeps, everything runs.

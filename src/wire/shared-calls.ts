@@ -95,7 +95,7 @@ export class SharedCalls {
 
   /**
    * Like `call`, for the reads that only gateways share. A client may be behind a load balancer,
-   * where it relies on these reads to reach different nodes (ADR-0112).
+   * where it relies on these reads to reach different nodes (ADR-0083).
    */
   read<T>(
     { path, message, decode }: Encoded<T>,

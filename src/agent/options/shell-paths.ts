@@ -2,7 +2,7 @@
  * Refuses a path that starts with `~` or a variable, which only a shell expands.
  *
  * Such a path is never expanded here. A node may have its data in a folder that is named `~`, and
- * would start empty in the home directory (ADR-0091). So a path that exists keeps its meaning.
+ * would start empty in the home directory. So a path that exists keeps its meaning.
  */
 import { existsSync } from "node:fs";
 

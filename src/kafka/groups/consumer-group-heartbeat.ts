@@ -1,7 +1,6 @@
 /**
  * Refuses Kafka's newer protocol for groups, like a broker that has it turned off. If the API
- * weren't advertised, a consumer with `group.protocol=consumer` would wait without an error
- * (ADR-0087).
+ * weren't advertised, a consumer with `group.protocol=consumer` would wait without an error.
  *
  * Version 1 adds a subscription by a regular expression.
  */

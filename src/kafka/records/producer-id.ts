@@ -3,7 +3,7 @@
  * because nothing is stored until the producer appends.
  *
  * An id has 52 random bits, below a tag of 11 bits that stands for the cluster. So the leader can
- * recognize a producer that has moved here, and that counts on from its former cluster (ADR-0111).
+ * recognize a producer that has moved here, and that counts on from its former cluster (ADR-0033).
  *
  * Version 2 is flexible. Version 3 adds the producer's former id and epoch, which only transactions
  * need: every request gets a new id. Versions 1 and 4 only change throttling and errors.

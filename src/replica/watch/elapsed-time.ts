@@ -1,5 +1,5 @@
 /**
- * A monotonic time that goes on while the machine sleeps (ADR-0058). Linux's monotonic clock stands
+ * A monotonic time that goes on while the machine sleeps (ADR-0036). Linux's monotonic clock stands
  * still then, so a sleep would look like a jump of the wall clock.
  *
  * Invariant: time counts as sleep only if both the wall clock and the uptime have advanced by that

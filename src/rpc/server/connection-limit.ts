@@ -1,5 +1,5 @@
 /**
- * Limits the connections of the gRPC port, without locking out the other members (ADR-0058).
+ * Limits the connections of the gRPC port, without locking out the other members (ADR-0071).
  *
  * Only its first call shows who is behind a connection. So beyond the limit, a new connection gets
  * one of a few spare slots. If all are taken, it evicts the oldest spare connection of the lowest

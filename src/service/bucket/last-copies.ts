@@ -1,5 +1,5 @@
 /**
- * Decides whether the backup may have the last copy of live records (ADR-0077). A restore can
+ * Decides whether the backup may have the last copy of live records (ADR-0054). A restore can
  * rebuild a segment without its object, from a base that predates the upload and the later journal.
  */
 import type { Replica } from "../../replica/replica.ts";

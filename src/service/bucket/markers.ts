@@ -1,6 +1,6 @@
 /**
  * Uploads markers: tiny objects that show a copy of this cluster that the original is running. The
- * original may upload nothing else, if it keeps no backup or is forked (ADR-0076). A sweep that
+ * original may upload nothing else, if it keeps no backup or is forked (ADR-0060). A sweep that
  * finds a foreign marker deletes nothing.
  *
  * Invariant: a marker's writer is committed, so every later leader of this history knows it.

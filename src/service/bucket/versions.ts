@@ -1,5 +1,5 @@
 /**
- * Finds the objects of intermediate segment versions, which no restore reads (ADR-0077). A restore
+ * Finds the objects of intermediate segment versions, which no restore reads (ADR-0054). A restore
  * needs a segment's object only if a base refers to it, or an entry evicts it (restore-plan.ts). It
  * rebuilds every other version from the rewrites in the journal.
  */

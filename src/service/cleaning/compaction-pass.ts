@@ -4,7 +4,7 @@
  * the tombstones that have expired.
  *
  * If the keys don't fit in memory, the pass takes them in rounds. Each round but the last only
- * marks the records that its keys replace, so a segment is still written once (ADR-0062).
+ * marks the records that its keys replace, so a segment is still written once.
  *
  * Invariants: a record is removed only if a later one has its key, or if it's a tombstone whose
  * key's earlier records were removed `tombstoneMs` ago. The log's last record, records without a

@@ -1,7 +1,7 @@
 /**
  * Removes the records of erased keys from their logs, and later the tombstones, for one term of a
  * leader. One pass handles all pending erasures of a log. Once passes have rewritten much of a log,
- * the next one waits to batch more erasures. Logs take turns, segment by segment (ADR-0062).
+ * the next one waits to batch more erasures. Logs take turns, segment by segment (ADR-0052).
  *
  * If a segment can't be read or replaced, only the erasures that may have a record in it wait. The
  * pass goes on with the others, and fails at its end, so that it's repeated.

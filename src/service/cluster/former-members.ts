@@ -1,5 +1,5 @@
 /**
- * Tracks calls from nodes whose cluster was replaced by a recovery (ADR-0073). It only reports
+ * Tracks calls from nodes whose cluster was replaced by a recovery (ADR-0057). It only reports
  * them, and stops no node, because the recovery itself may have been a mistake.
  */
 import type { Clock } from "../../common/clock.ts";

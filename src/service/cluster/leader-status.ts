@@ -1,5 +1,5 @@
 /**
- * Coalesces status requests to the leader (ADR-0074).
+ * Coalesces status requests to the leader (ADR-0086).
  *
  * Clients that wait for a slow leader keep asking the other servers who leads. The leader's load
  * must not grow with their number. So callers share the request that is in flight, and while

@@ -1,5 +1,5 @@
 /**
- * The options that all members should agree on (ADR-0093). Nodes announce theirs when they connect.
+ * The options that all members should agree on (ADR-0017). Nodes announce theirs when they connect.
  *
  * Invariant: no limit of retention is lower than that of a voter whose options this node knows.
  */

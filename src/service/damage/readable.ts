@@ -1,6 +1,6 @@
 /**
  * Finds the records of damaged frames that members still serve. A rewrite gives up whole frames,
- * but a read by offset needs only an intact piece (ADR-0084), or the cache.
+ * but a read by offset needs only an intact piece (ADR-0050), or the cache.
  */
 import { crc32 } from "node:zlib";
 

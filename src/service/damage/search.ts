@@ -1,5 +1,5 @@
 /**
- * One pass of `logs accept-damage` over a log, on the leader (ADR-0063). For each segment in turn:
+ * One pass of `logs accept-damage` over a log, on the leader (ADR-0014). For each segment in turn:
  *
  * 1. Read the copy that the leader serves. If it's intact, the other members repair theirs from it.
  * 2. Otherwise fill its gaps from the other members and from its objects (salvage.ts).

@@ -1,5 +1,5 @@
 /**
- * Reads a few records of a key with one look-up, for `last()` and `update()` (ADR-0098).
+ * Reads a few records of a key with one look-up, for `last()` and `update()`.
  *
  * This is only a fast path. It gives up if the index lags, if a record is removed, evicted or
  * damaged, or if the log is trimmed or rewritten meanwhile. The caller then falls back to a stream,

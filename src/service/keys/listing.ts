@@ -3,7 +3,7 @@
  *
  * The index is sorted that way too, but stores a long key only as a prefix and a hash. Keys that
  * share such a prefix form a group, which is contiguous in both orders. When the listing reaches a
- * group, it reads the full keys from their records, and merges them into the order (ADR-0109).
+ * group, it reads the full keys from their records, and merges them into the order (ADR-0028).
  *
  * All keys here are raw (`rawKeyOf`), because JavaScript doesn't sort text like its UTF-8 bytes.
  */

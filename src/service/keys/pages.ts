@@ -2,7 +2,7 @@
  * Fills a page of a log's keys (listing.ts), or of one key's history (history.ts).
  *
  * A page shows the log at one moment: it ignores the records that are appended meanwhile. A trim or
- * a rewrite may remove records of that moment, so the page then starts again (ADR-0109).
+ * a rewrite may remove records of that moment, so the page then starts again (ADR-0028).
  *
  * Invariant: a page has every wanted record from its start up to `next`, and `next` is beyond that
  * start.

@@ -3,7 +3,7 @@
  * a stream that ends before an offset.
  *
  * A server remembers nothing about a search. The caller continues it with the offset that it got
- * (ADR-0048).
+ * (ADR-0028).
  */
 import type { Clock } from "../../common/clock.ts";
 import { cutOut } from "../../common/record.ts";

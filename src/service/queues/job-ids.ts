@@ -1,5 +1,5 @@
 /**
- * Deduplicates and finds jobs by id, where the id is the record's key (ADR-0082). Nothing extra is
+ * Deduplicates and finds jobs by id, where the id is the record's key (ADR-0031). Nothing extra is
  * stored: the key index has the key's newest record, and the queue knows that job's state.
  */
 import { rawKeyOf } from "../../common/record.ts";

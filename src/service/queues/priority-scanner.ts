@@ -1,7 +1,7 @@
 /**
  * Scans a queue's log in the background for the next job of each priority class, even while no
  * worker asks. So an urgent job is found at once behind a long backlog. It periodically stores each
- * class's floor in the table, so that the next leader doesn't read the backlog again (ADR-0081).
+ * class's floor in the table, so that the next leader doesn't read the backlog again (ADR-0119).
  */
 import type { PriorityClass, PriorityClassParts } from "./priority-class.ts";
 import { Tasks } from "./tasks.ts";

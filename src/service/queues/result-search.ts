@@ -1,5 +1,5 @@
 /**
- * Finds a job's result in a log, so that no client downloads the results of other jobs (ADR-0090).
+ * Finds a job's result in a log, so that no client downloads the results of other jobs.
  *
  * Only a header says whose result a record is, so a search reads the key's records one by one.
  * Collecting the results of a batch would then take quadratic time. So searches cache the lowest

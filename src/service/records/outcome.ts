@@ -49,7 +49,7 @@ export async function decidedOutcome(
   const known = knownOutcome(replica, producer, log);
   if (known !== undefined) return known;
   // A client with a random producer id never appends with the highest sequence. It asks for the
-  // outcome of that sequence to fence all appends of the id (ADR-0096).
+  // outcome of that sequence to fence all appends of the id (ADR-0070).
   const isUnused = producer.sequence === Number.MAX_SAFE_INTEGER && producer.id.startsWith("p/~");
   const isCertain = isUnused || replica.state.settlementOf(producer, log) !== "uncertain";
   if (isCertain && !isUnused && replica.mayForgetUnapplied) {

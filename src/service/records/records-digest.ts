@@ -20,7 +20,7 @@ let scratch: Buffer | undefined;
 const scratchBytes = 512 * 1024;
 
 /**
- * Returns 48 bits of the records' GMAC, which is four times as quick as SHA-256 (ADR-0049). A CRC
+ * Returns 48 bits of the records' GMAC, which is four times as quick as SHA-256. A CRC
  * wouldn't do: values that end with their own CRC all have the same one.
  */
 export function* digestOf(batches: readonly RecordBatch[]): Steps<number> {

@@ -8,7 +8,7 @@ import type { SegmentRef } from "../commit-log/segment.ts";
 
 /**
  * True while another history's journal is ahead of this cluster's. No entry clears `isForked`, so
- * it counts only until a leader notes what it has found (ADR-0076).
+ * it counts only until a leader notes what it has found (ADR-0060).
  */
 export function isForked(state: BucketState | undefined): boolean {
   const foreign = state?.notes?.strangers;

@@ -6,7 +6,7 @@
  *
  * Invariant: `batchesAround` returns the same batches for any copy that has all surviving frames,
  * regardless of the bytes in the damaged ranges. Changing its output needs a new disk format
- * (ADR-0063).
+ * (ADR-0014).
  */
 import { holeOf } from "../../common/holes.ts";
 import type { RecordBatch } from "../../common/record.ts";

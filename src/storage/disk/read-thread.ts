@@ -1,5 +1,5 @@
 /**
- * Sends small reads to a worker thread in batches (ADR-0098).
+ * Sends small reads to a worker thread in batches.
  *
  * Waking a thread of libuv's pool costs several times as much as a read from the page cache. The
  * main thread could read even more cheaply, but a disk that hangs would then freeze the node.

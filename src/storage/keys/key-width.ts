@@ -3,7 +3,7 @@
  * a hash. Shortened keys can be looked up, but they don't sort like the keys of records.
  *
  * Invariant: all rows of an index have one width, or a look-up would miss some. Runs and segment
- * keys say which width they have, and an index doesn't use those of the other (ADR-0117).
+ * keys say which width they have, and an index doesn't use those of the other (ADR-0028).
  */
 import { createHash } from "node:crypto";
 

@@ -3,7 +3,7 @@
  *
  * A frame's barrier vouches only for earlier frames, and is lost with its block or its file. The
  * mark also reveals damage to the last frames, an older copy of the active file, and the loss of
- * the newest files. It's written in the background, so no append waits for it (ADR-0121).
+ * the newest files. It's written in the background, so no append waits for it (ADR-0120).
  *
  *     0     a barrier frame. Its key is the sequence of a Raft log file, its file id is that file's
  *           salt, and its barrier is the position below which that file is durable

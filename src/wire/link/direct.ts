@@ -1,5 +1,5 @@
 /**
- * Lets the messages of a long gRPC stream skip the layers of grpc-js (ADR-0104). The bytes on the
+ * Lets the messages of a long gRPC stream skip the layers of grpc-js (ADR-0083). The bytes on the
  * wire stay the same. grpc-js still opens and ends the stream, and receives all that is unusual: a
  * message that is compressed, too large or in parts, and all messages while the reader has paused.
  *

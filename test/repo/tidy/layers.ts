@@ -136,7 +136,7 @@ const restrictions: readonly Restriction[] = [
       "src/storage/disk/read-thread.ts",
       "src/storage/commit-log/compression-thread.ts",
     ),
-    reason: "a node has threads only for small reads and compression (ADR-0098, ADR-0050)",
+    reason: "a node has threads only for small reads and compression (ADR-0050)",
   },
   {
     imports: /^@grpc\//,

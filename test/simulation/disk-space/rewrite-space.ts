@@ -1,5 +1,5 @@
 /**
- * Checks the bound on the disk space that rewrites take (ADR-0064), from the files on each disk.
+ * Checks the bound on the disk space that rewrites take (ADR-0051), from the files on each disk.
  * The oldest file at a base offset is what the log needs there. Every other one is extra.
  *
  * Only transfers may exceed the bound, so a file doesn't count if it was replaced during one. The

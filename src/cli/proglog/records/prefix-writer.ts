@@ -3,7 +3,7 @@
  *
  * A client's calls fail one by one, and later calls are still sent, which would leave a hole. So
  * this writer sends one atomic batch at a time, collects the next one meanwhile, and sends nothing
- * after a failure (ADR-0114).
+ * after a failure.
  */
 import { ProglogError } from "../../../common/errors.ts";
 

@@ -3,7 +3,7 @@
  * through the client instead of through `tx`. It commits on its own, and again in each run.
  *
  * Only `AsyncLocalStorage` can distinguish such a write from an unrelated concurrent one
- * (ADR-0110). It also shows which calls finish a transaction's work, and needn't queue (ADR-0122).
+ * (ADR-0118). It also shows which calls finish a transaction's work, and needn't queue (ADR-0122).
  */
 import { newStorage } from "../support/async-storage.ts";
 import type { Storage } from "../support/async-storage.ts";

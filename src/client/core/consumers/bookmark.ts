@@ -1,5 +1,5 @@
 /**
- * Lets a reader notice that its log was replaced by an older copy, as after a restore (ADR-0040).
+ * Lets a reader notice that its log was replaced by an older copy, as after a restore (ADR-0057).
  *
  * New records then get offsets that the reader has already passed, so offsets don't show the
  * change. The reader remembers the fingerprint of one record, and reads that record again after

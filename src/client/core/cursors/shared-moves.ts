@@ -1,7 +1,7 @@
 /**
  * Sends shared appends. A shared append is one atomic append that combines consecutive calls of a
  * consumer which don't have the same producer: appends to several logs, atomic appends and cursor
- * commits (ADR-0096). Meanwhile, each call stays queued in its own producer, with its timeout and
+ * commits (ADR-0070). Meanwhile, each call stays queued in its own producer, with its timeout and
  * its signal.
  *
  * This is only an optimization. If the shared append is certainly not applied, the first call is

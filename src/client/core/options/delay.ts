@@ -3,7 +3,7 @@
  * A queue would make a job with a wrong header dead, so wrong values are refused here.
  *
  * A delay belongs to one append. If a program reuses the headers that it has read, the delay among
- * them must not delay the next record too (ADR-0039). All this also holds for `JobRules`.
+ * them must not delay the next record too. All this also holds for `JobRules`.
  */
 import { hasRules, headersOfRules, ruleHeaders } from "../../../common/api/queues/job-options.ts";
 import type { JobRules } from "../../../common/api/queues/job-options.ts";

@@ -1,6 +1,6 @@
 /**
- * Pure functions that choose a client's cluster from the ids that its servers report (ADR-0057,
- * ADR-0073). cluster-choice.ts collects these answers in a "vote".
+ * Pure functions that choose a client's cluster from the ids that its servers report (ADR-0057).
+ * cluster-choice.ts collects these answers in a "vote".
  *
  * Invariants: the winner is the cluster in use, or one that a named server belongs to. It's never a
  * cluster that a recovery has replaced with one that the client has used.

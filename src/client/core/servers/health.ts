@@ -3,8 +3,7 @@
  * Every choice of a server and every wait for one reads these records.
  *
  * A busy server still answers, so sending a late call again would only add to its work (ADR-0122).
- * Reads avoid a server that is much slower than another, as a disk or a distance makes it
- * (ADR-0070).
+ * Reads avoid a server that is much slower than another, as a disk or a distance makes it.
  *
  * Invariants: of any list of servers, at least one isn't slow. A slow server gets reads again after
  * a pause, because only a read shows that it has recovered.

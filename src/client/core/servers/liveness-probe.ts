@@ -7,7 +7,7 @@
  * - Its server is silent while others answer. A connection with pings notices that by itself, so
  *   there the client probes only one other node, and adds no work to a slow leader.
  * - Its server is a load balancer, one of whose nodes answers at once. The request then gets a time
- *   that doubles whenever this happens (ADR-0074). While a node there hangs, each try may reach it
+ *   that doubles whenever this happens (ADR-0086). While a node there hangs, each try may reach it
  *   again. The time then grows slowly, and reads get copies, of which the first answer wins
  *   (ADR-0086).
  *

@@ -7,7 +7,7 @@
  * Only lists of the chosen cluster count (cluster-choice.ts).
  *
  * If no seed is a member's address, the seeds may be proxies or published ports, and the members
- * may be unreachable. A member is then used only after it has answered a probe (ADR-0115).
+ * may be unreachable. A member is then used only after it has answered a probe (ADR-0012).
  *
  * A standby is probably in another region, so it's tried last, unless a seed leads to it.
  *

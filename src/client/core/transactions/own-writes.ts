@@ -6,7 +6,7 @@
  *   written value or with another read.
  * - A record gets its offset and timestamp only when the transaction commits. Until then, reading
  *   those fields throws, because the program could copy a placeholder into another record
- *   (ADR-0110).
+ *   (ADR-0118).
  */
 import type { AtomicReceipt } from "../../../common/api/transactions/atomic.ts";
 import { present } from "../../../common/assert.ts";

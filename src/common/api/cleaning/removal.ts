@@ -44,7 +44,7 @@ export interface TombstoneForm extends Pick<Marked, "headers"> {
 
 /**
  * True if the record's key was erased in this log. Only an erasure stores this exact form: a null
- * value, one header, and no time of a producer (ADR-0062).
+ * value, one header, and no time of a producer (ADR-0052).
  */
 export function erasesKey({ isNull, producedAtMs, headerList, headers }: TombstoneForm): boolean {
   if (isNull !== true || producedAtMs !== undefined || headerList !== undefined) return false;

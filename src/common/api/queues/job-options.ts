@@ -1,6 +1,6 @@
 /**
  * The options of a single job, which travel as headers of its record, and the condition that makes
- * its key an id (ADR-0082). An invalid option is refused, but an invalid header is ignored.
+ * its key an id (ADR-0031). An invalid option is refused, but an invalid header is ignored.
  */
 import { ProglogError } from "../../errors.ts";
 import { millisecondsHint } from "../../text/duration.ts";

@@ -3,7 +3,7 @@
  * segments have left the log by then, and their files will be deleted.
  *
  * Invariant: the result has no frame for the offsets that couldn't be read. So it counts as damaged
- * until an operator gives those up (ADR-0063). It has every other record, and may therefore be
+ * until an operator gives those up (ADR-0014). It has every other record, and may therefore be
  * longer than its entry says: the header after a gap may be larger than what is lost.
  */
 import type { RecordBatch } from "../../../common/record.ts";

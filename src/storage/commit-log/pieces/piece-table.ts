@@ -1,5 +1,5 @@
 /**
- * Divides a segment into pieces, which can be read and checked by themselves (ADR-0084).
+ * Divides a segment into pieces, which can be read and checked by themselves (ADR-0050).
  *
  * A piece is either whole frames, which have their own checksums, or some records of a large frame.
  * For the second kind, the table stores the running CRC-32 of the frame's body at each boundary. It

@@ -54,7 +54,7 @@ export class Progress {
     return next.length > 0 && !this.#mayRest();
   }
 
-  /** Of a lease from an earlier term, a leader knows only the key's hash (ADR-0037). */
+  /** Of a lease from an earlier term, a leader knows only the key's hash (ADR-0031). */
   #isHeldUp(key: string | undefined, heldKey: string | undefined): boolean {
     if (key === undefined || heldKey === undefined) return false;
     if (key === heldKey) return true;

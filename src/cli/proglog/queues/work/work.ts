@@ -1,5 +1,5 @@
 /**
- * `proglog queues work`: a worker that runs a program for each job (ADR-0095).
+ * `proglog queues work`: a worker that runs a program for each job (ADR-0105).
  * The first signal closes it as `worker.close()` does, and it then ends with the exit code 0.
  */
 import type { RunningWorker } from "../../../../client/core/queues/worker.ts";

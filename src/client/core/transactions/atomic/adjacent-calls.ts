@@ -1,6 +1,6 @@
 /**
  * Lets consecutive atomic appends of one turn share an append, as plain appends share a batch
- * (ADR-0096). If that append is certainly not applied, each call is sent alone, and so gets its own
+ * (ADR-0070). If that append is certainly not applied, each call is sent alone, and so gets its own
  * retries and its own error.
  *
  * Invariant: calls are first sent in the order in which they were made.
