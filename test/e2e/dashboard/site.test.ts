@@ -109,7 +109,7 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     "copy a log to another cluster": "/guide/faq.html#how-do-i-copy",
     workflow: "/guide/workflows.html",
   })) {
-    expect((await find(page, query))[0], query).toContain(best);
+    expect.soft((await find(page, query))[0], query).toContain(best);
   }
   expect((await find(page, "partitions")).slice(0, 5).join()).toContain("/consumer-groups.html");
   expect((await find(page, "Raft simulator")).join()).not.toMatch(/\/(internals|adr|files)\//);
