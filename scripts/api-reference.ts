@@ -98,7 +98,7 @@ export function apiPages(): Map<string, string> {
     const links = own
       .filter(({ isExported }) => isExported)
       .map(({ name }) => linkTo(name, `api/${file}`));
-    index.push(`## ${title}`, summary, links.join(",\n"));
+    index.push(`## ${title}`, links.join(",\n"));
   }
   return pages.set(`${apiDirectory}.md`, `${index.join("\n\n")}\n`);
 }

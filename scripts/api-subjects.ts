@@ -5,7 +5,7 @@ export interface Subject {
   readonly file: string;
   readonly title: string;
   readonly summary: string;
-  /** Follows the summary on the subject's own page. */
+  /** Follows the summary. */
   readonly note?: string;
   /** The names that open the page, in order. The others follow alphabetically. */
   readonly main: readonly string[];
