@@ -96,9 +96,9 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     "API key": "/guide/faq.html#how-do-i-require-an-api-key",
     Swagger: "/guide/faq.html#is-there-a-swagger",
     "reset everything": "/guide/faq.html#how-do-i-reset",
-    "rate limit per customer": "/guide/tenants.html#rate-limit-per-customer",
-    "noisy neighbour": "/guide/tenants.html",
-    "how many jobs run at the same time": "/guide/workers.html#how-many-jobs",
+    "rate limit per customer": "/guide/priorities.html#rate-limit-per-customer",
+    "noisy neighbour": "/guide/priorities.html",
+    "how many jobs run at the same time": "/guide/queues.html#how-many-jobs",
     "job stuck in active": "/troubleshooting.html#a-job-is-stuck-in-active",
     "connection refused": "/troubleshooting.html#connection-refused",
     "where is the data stored": "/guide/faq.html#where-is-the-data-stored",
@@ -107,8 +107,9 @@ test("the site has no dead links, and a reader finds pages on a desktop and a ph
     "replay from a timestamp": "/guide/cursors.html#replay-from-a-timestamp",
     "skip a record that crashes my consumer": "/troubleshooting.html#skip-a-record",
     "copy a log to another cluster": "/guide/faq.html#how-do-i-copy",
+    workflow: "/guide/workflows.html",
   })) {
-    expect((await find(page, query))[0], query).toContain(best);
+    expect.soft((await find(page, query))[0], query).toContain(best);
   }
   expect((await find(page, "partitions")).slice(0, 5).join()).toContain("/consumer-groups.html");
   expect((await find(page, "Raft simulator")).join()).not.toMatch(/\/(internals|adr|files)\//);
