@@ -39,11 +39,16 @@ const unusedMessages = new Set([
 const serializer = `
 let spareWriter: BinaryWriter | undefined;
 
-/** A writer isn't used again if it has failed or grown large. */
+/**
+ * A writer isn't used again if it has failed or grown large. This reads its private fields, because
+ * finish() would allocate memory outside the heap for each message.
+ */
 function serialize<T>(type: MessageFns<T>, value: T): Buffer {
   const writer = spareWriter ?? new BinaryWriter();
   spareWriter = undefined;
-  const bytes = Buffer.from(type.encode(value, writer).finish());
+  const written = type.encode(value, writer) as unknown as { buffer: Uint8Array; pos: number };
+  const bytes = Buffer.from(written.buffer.subarray(0, written.pos));
+  written.pos = 0;
   if (bytes.length <= 16384) spareWriter = writer;
   return bytes;
 }

@@ -84,9 +84,10 @@ export class NewestRecords {
     const place = recent ?? (list(old) ? old.places.get(rawKey) : undefined);
     if (place === undefined) return undefined;
     const { batch, ordinal, position } = place;
-    if (batch.offset + ordinal < startOffset) return undefined;
+    const offset = batch.offset + ordinal;
+    if (offset < startOffset) return undefined;
     const records = batch.records.subarray(position, nextRecordPosition(batch.records, position));
-    const record = { ...batch, offset: batch.offset + ordinal, count: 1, records };
+    const record = { offset, count: 1, timestampMs: batch.timestampMs, records };
     if (recent === undefined) this.keeperFor(log, key)(record);
     return record;
   }

@@ -51,7 +51,7 @@ export function matchOf(
 }
 
 function isText(given: unknown): given is string {
-  return typeof given === "string" && !/\p{Surrogate}/u.test(given);
+  return typeof given === "string" && given.isWellFormed();
 }
 
 function keysOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch | undefined {
