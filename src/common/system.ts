@@ -6,10 +6,11 @@ import { randomUUID } from "node:crypto";
 import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
 import { nextTick } from "node:process";
-import { clearTimeout as clearReal, setImmediate, setTimeout as setReal } from "node:timers";
+import { clearTimeout as clearReal, setTimeout as setReal } from "node:timers";
 
 import type { Clock, EventLoop } from "./clock.ts";
 import type { Random } from "./random.ts";
+import { currentTurn } from "./turn.ts";
 import { WorkBudget } from "./work-budget.ts";
 
 export const systemClock: Clock = {
@@ -37,27 +38,6 @@ export const systemClock: Clock = {
     void currentTurn().ended.then(run);
   },
 };
-
-interface Turn {
-  /** Resolves after the turn's I/O, for the messages that have arrived in it. */
-  readonly arrived: Promise<void>;
-  /** Resolves once these have come as far as they can, for the deferred steps. */
-  readonly ended: Promise<void>;
-}
-
-let turn: Turn | undefined;
-
-/**
- * Node.js runs all promise callbacks after each immediate or chunk, so it would take one call
- * through all its layers before the next. With one immediate for all, the calls take each step
- * together, while that step's code and data are in the processor's caches (ADR-0083).
- */
-export function currentTurn(): Turn {
-  return (turn ??= {
-    arrived: new Promise((resolve) => setImmediate(resolve)),
-    ended: new Promise((resolve) => setImmediate(() => resolve((turn = undefined)))),
-  });
-}
 
 /** All nodes and gateways of a process share its event loop. */
 export const systemBudget = /* @__PURE__ */ new WorkBudget(systemClock);

@@ -325,13 +325,13 @@ const limits = {
   },
   scrubBytesPerSecond: {
     kind: "bytes",
-    help: "Rate at which sealed segments are checked for damage; 0 turns the checks off.",
+    help: "Rate at which segments are checked for damage; 0 turns the checks off.",
     default: 4 * mebibyte,
     range: [0, gibibyte],
   },
   scrubRestMs: {
     kind: "duration",
-    help: "Pause after all sealed segments have been checked.",
+    help: "Pause after all segments have been checked.",
     default: 600_000,
     range: [0, 604_800_000],
   },

@@ -13,10 +13,12 @@ import type { Readable } from "node:stream";
 import { status } from "@grpc/grpc-js";
 import type { ChannelOptions, ClientDuplexStream } from "@grpc/grpc-js";
 
-import { currentTurn } from "../../common/system.ts";
+import { currentTurn } from "../../common/turn.ts";
 import { transportOf } from "./client-internals.ts";
 
 const prefixBytes = 5;
+/** A larger chunk would gain nothing by waiting, and no limit would count its memory meanwhile. */
+const heldBytesMax = 8192;
 
 interface Decoder {
   /** 0 between two messages. */
@@ -38,7 +40,7 @@ let begunTurn: object | undefined;
 
 /**
  * Passes on a stream's chunks, in order and before its end. The first chunk of a turn goes at once,
- * so a lone call waits for nothing. The others of all streams go together, at the end of the turn.
+ * so a lone call waits for nothing. The other small ones of all streams go together, at its end.
  */
 function takeByTurn(stream: Http2Stream, take: (chunk: Buffer) => void): void {
   const chunks: Buffer[] = [];
@@ -48,7 +50,7 @@ function takeByTurn(stream: Http2Stream, take: (chunk: Buffer) => void): void {
   stream.on("data", (chunk: Buffer) => {
     chunks.push(chunk);
     const turn = currentTurn();
-    if (turn !== begunTurn) {
+    if (turn !== begunTurn || chunk.length > heldBytesMax) {
       begunTurn = turn;
       takeAll();
     } else if (chunks.length === 1) void turn.arrived.then(takeAll);

@@ -5,7 +5,8 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { CallAbort, onAbort } from "../../../src/common/abort.ts";
-import { currentTurn, systemClock } from "../../../src/common/system.ts";
+import { systemClock } from "../../../src/common/system.ts";
+import { currentTurn } from "../../../src/common/turn.ts";
 
 test("all steps of a turn run before their promise callbacks, and after its messages", async () => {
   const order: string[] = [];

@@ -85,6 +85,7 @@ export function scriptedLeader() {
       find: () => index,
       open: async () => index,
       later: { find: vi.fn(), reach: index.catchUp },
+      newest: { find: () => undefined, keeperFor: () => undefined },
     },
     addresses: { current: (member: object) => member },
     status: () => ({ leaderId: "n", configuration: { voters: [memberOf("n")], learners: [] } }),
