@@ -118,3 +118,10 @@ test("each confirmed read waits for its own index, in whichever order the answer
   reads.applied(9);
   expect(await outcomeOf(Promise.all(all))).toBe("resolved");
 });
+
+test("confirmed reads no longer count toward the limit", async () => {
+  const reads = new Reads(randomFrom(1));
+  for (let nth = 0; nth < 16_384; nth += 1) void wait(reads);
+  reads.ready(reads.take() ?? 0, 1, 1);
+  expect(await outcomeOf(wait(reads))).toBe("pending");
+});

@@ -5,6 +5,7 @@ import type { NodeOptions } from "../../../src/agent/options/options.ts";
 import { readingOf } from "../../../src/agent/node-metrics.ts";
 import { explainLimits, nearShare, ranking } from "../../../src/service/explain/limit-findings.ts";
 import { limitsOf, limitTable } from "../../../src/service/explain/limit-table.ts";
+import { readerFacts } from "../../../src/service/explain/reader-facts.ts";
 import { alertRules } from "../../deploy/monitoring/alerts.ts";
 import { codeIn, rowsUnder } from "../../repo/docs/tables.ts";
 import { tunedCluster } from "../../support/tuned-cluster.ts";
@@ -34,6 +35,25 @@ test("a limit is reported once from 80 % on, until something is deleted", async 
   expect(readingOf(core, undefined, undefined).limits[0]).toMatchObject({ used: 4, max: 5 });
   await client.deleteLog("unused");
   expect(await findings()).toEqual([]);
+});
+
+test("the facts about readers wait to measure rates only if a cursor lags", async () => {
+  const { cluster, client, core } = await start(1);
+  const { replica, clock, cursors, queues, schedules } = core;
+  const parts = { replica, clock, ages: cursors.ages, queues, schedules };
+  const collectMs = async () => {
+    const startMs = cluster.nowMs;
+    let endMs = Infinity;
+    void readerFacts({ ...parts, expiredBelow: () => undefined }).then(() => {
+      endMs = cluster.nowMs;
+    });
+    await cluster.advance(1000);
+    return endMs - startMs;
+  };
+  await client.setCursor("reader", 0);
+  expect(await collectMs()).toBeLessThan(100);
+  await client.produce("unread");
+  expect(await collectMs()).toBeCloseTo(250, -2);
 });
 
 test("a limit of 0 is never reported", async () => {

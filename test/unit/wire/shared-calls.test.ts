@@ -51,6 +51,16 @@ test("an idle stream ends, and leaves no timer that keeps a process alive", asyn
   expect([call.cancel.mock.calls.length, clock.timerCount]).toEqual([1, 0]);
 });
 
+test("calls with long pauses between them open no stream", async () => {
+  const { clock, call, open, read } = await start();
+  call.emit("metadata");
+  for (let nth = 0; nth < 20; nth += 1) {
+    await clock.advance(2 * streamIdleMs);
+    await read();
+  }
+  expect(open).toHaveBeenCalledOnce();
+});
+
 test("a node that has refused the stream is asked again only after a pause", async () => {
   const { clock, call, open, read } = await start();
   call.emit("status");

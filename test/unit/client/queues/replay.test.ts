@@ -28,6 +28,15 @@ test("a new or rewound queue starts where a consumer with the same from does", a
   await expect(queue.rewind(new Date(third + 3_600_000))).rejects.toThrow("a future time");
 });
 
+test("drained() notices the end of a short backlog soon", async () => {
+  const { cluster, queue } = await start();
+  await queue.addBatch(["a", "b", "c"].map((data) => ({ data })));
+  const startedMs: number[] = [];
+  await queue.work(() => void startedMs.push(cluster.nowMs)).drained();
+  expect(startedMs).toHaveLength(3);
+  expect(cluster.nowMs - Math.max(...startedMs)).toBeLessThan(100);
+});
+
 test("a worker continues through a rewind, which aborts its running job", async () => {
   const { cluster, queue } = await start({}, 3);
   const ran: string[] = [];

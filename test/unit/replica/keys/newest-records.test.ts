@@ -102,3 +102,11 @@ test("nothing stays after an erasure's wipe", () => {
   newest.clear();
   expect(last("a")).toBe(false);
 });
+
+test("an append that is larger than the memory displaces nothing of other logs", () => {
+  const { newest, append, last } = start(20_000);
+  append(["a"]);
+  const records = encodeRecords([{ key: "large", value: Buffer.alloc(30_000) }]);
+  for (const offset of [0, 1]) newest.add(2, { offset, count: 1, timestampMs: 0, records });
+  expect(last("a")).toBe(true);
+});

@@ -135,6 +135,14 @@ test("chunks that wait for the end of their turn come in order, and before the s
   expect([answers.join(""), await code]).toEqual(["abc", status.UNAVAILABLE]);
 });
 
+test("a large chunk doesn't wait for the end of its turn, and overtakes no other", async () => {
+  const { call, answers } = await connect();
+  const stream = present(transportOf(call).http2Stream, "it's open");
+  const sizes = [1, 2, 10_000];
+  for (const bytes of sizes) stream.emit("data", framed(Buffer.alloc(bytes)));
+  expect(answers.map(({ length }) => length)).toEqual(sizes);
+});
+
 test("a chunk that arrives while others are handled isn't lost", async () => {
   const [one, other] = [await connect(), await connect()];
   const send = ({ call }: typeof one, text: string) =>
