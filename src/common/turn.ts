@@ -5,7 +5,10 @@
  * through all its layers before the next. With one immediate for all, the calls take each step
  * together, while that step's code and data are in the processor's caches (ADR-0083).
  */
-import { setImmediate } from "node:timers";
+import timers from "node:timers";
+
+/** Fake timers may replace it later. A turn that never ended would stop every client and node. */
+const { setImmediate } = timers;
 
 interface Turn {
   /** Resolves after the turn's I/O, for the messages that have arrived in it. */

@@ -54,7 +54,7 @@ export interface SharedCallsParts {
 }
 
 /** How many calls must follow each other closely. */
-const closeCountMin = 8;
+const closeCountMin = 3;
 
 export class SharedCalls {
   readonly #parts: SharedCallsParts;

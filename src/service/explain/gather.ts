@@ -31,7 +31,7 @@ import type { ReaderFacts } from "./reader-facts.ts";
 import { bySeverity } from "./types.ts";
 import type { AskedMember, Explanation, Finding, NamedMember, VoteRefusal } from "./types.ts";
 
-/** An explanation takes at least this long, so that concurrent callers share it. */
+/** An explanation ends no sooner than this after the last one, so frequent callers share it. */
 const leastMs = 250;
 /** Time limit for looking up the members' addresses. */
 const resolveMsMax = 1000;
@@ -77,6 +77,7 @@ export class Explainer {
   readonly #parts: ExplainerParts;
   #local: Promise<Explanation> | undefined;
   #whole: Promise<Explanation> | undefined;
+  #endedMs = -Infinity;
 
   constructor(parts: ExplainerParts) {
     this.#parts = parts;
@@ -113,8 +114,9 @@ export class Explainer {
       this.#addresses(),
       this.#parts.readers?.(),
       replica.isLeader ? this.#parts.options?.() : undefined,
-      sleep(clock, leastMs),
+      sleep(clock, Math.max(0, this.#endedMs + leastMs - clock.now())),
     ]);
+    this.#endedMs = clock.now();
     const { isDone, entriesLeft, obstacle } = this.#parts.catchUp;
     return explainLocally({
       votersMax,

@@ -142,3 +142,15 @@ test("the manual lists each limit, and the alert has the finding's share", () =>
   const rule = alertRules.find(({ alert }) => alert === "ProglogLimitNear");
   expect(rule).toHaveProperty("expr", expect.stringContaining(`>= ${nearShare}`));
 });
+
+test("a lone explanation waits for nothing, but frequent ones are spaced", async () => {
+  const { cluster, client } = await start(1);
+  const explainMs = async () => {
+    const startMs = cluster.nowMs;
+    await client.cluster.explain();
+    return cluster.nowMs - startMs;
+  };
+  await cluster.advance(1000);
+  expect(await explainMs()).toBeLessThan(100);
+  expect(await explainMs()).toBeGreaterThan(200);
+});

@@ -65,7 +65,7 @@ test("a node that has refused the stream is asked again only after a pause", asy
   const { clock, call, open, read } = await start();
   call.emit("status");
   for (const count of [1, 2]) {
-    for (let nth = 0; nth < 8; nth += 1) await read();
+    for (let nth = 0; nth < 3; nth += 1) await read();
     expect(open).toHaveBeenCalledTimes(count);
     await clock.advance(10_000);
   }
@@ -189,28 +189,36 @@ test("a burst waits for streams, even through a stall, instead of making unary c
   const sent = calls.flatMap(({ write }) =>
     write.mock.calls.flatMap(([wire]) => decodeCalls(wire)),
   );
-  expect([calls.length, unary.length, sent.length]).toEqual([6, 48, 5952]);
+  expect([calls.length, unary.length, sent.length]).toEqual([6, 18, 5982]);
 });
 
 test.each([
   ["an answer", undefined, 100],
   ["a refusal", new ProglogError("key-changed", "No."), 100],
-  ["no answer", new ProglogError("unavailable", "Late."), 8],
-  ["been aborted", new Error("Enough."), 8],
+  ["no answer", new ProglogError("unavailable", "Late."), 3],
 ])("a burst whose witness has %s makes the right number of unary calls", async (_, end, count) => {
   const { unary } = startBurst(100);
   unary[0]?.();
   await turns();
-  expect(unary).toHaveLength(8);
-  unary[7]?.(end);
+  expect(unary).toHaveLength(3);
+  unary[2]?.(end);
   await turns();
   expect(unary).toHaveLength(count);
+});
+
+test("after a witness was aborted, calls wait no longer than without one", async () => {
+  const { clock, unary } = startBurst(100);
+  unary[2]?.(new Error("Enough."));
+  await clock.advance(999);
+  expect(unary).toHaveLength(3);
+  await clock.advance(1);
+  expect(unary).toHaveLength(100);
 });
 
 test("calls that wait on purpose aren't witnesses, and wait a second for a stream", async () => {
   const { clock, unary } = startBurst(100, { waitMs: 5000 });
   await clock.advance(999);
-  expect(unary).toHaveLength(7);
+  expect(unary).toHaveLength(2);
   await clock.advance(1);
   expect(unary).toHaveLength(100);
 });
@@ -232,7 +240,7 @@ test.each([
   "a waiting %s fails with the connection to a member, and doesn't redial",
   async (kind, outcome) => {
     const { unary, errors } = await failBurst(status.UNAVAILABLE, { isDirect: true, kind });
-    expect([unary.length, errors.length]).toEqual([8, 92]);
+    expect([unary.length, errors.length]).toEqual([3, 97]);
     for (const error of errors) expect(error).toMatchObject({ code: "unavailable", outcome });
   },
 );
