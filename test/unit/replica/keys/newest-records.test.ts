@@ -16,7 +16,7 @@ function start(bytesMax: number) {
     boundsOf: () => ({ startOffset: logs.startOffset, endOffset: stored.length }),
     onRewritten: (listener: never) => void (logs.rewritten = listener),
   };
-  const newest = new NewestRecords(logs as never, bytesMax);
+  const newest = new NewestRecords(logs, bytesMax);
   let serial = 0;
   const store = (key: string, offset: number, timestampMs: number) => {
     const records = encodeRecords([{ key, value: Buffer.from(`${(serial += 1)}`) }]);
