@@ -149,11 +149,13 @@ export class LogHandle {
   async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
     this.#replica.outvotedMembers.check();
     const confirming = span?.start("confirmed");
-    const end =
-      signal?.aborted === true
-        ? "aborted"
-        : await waitFor(this.#parts.clock, this.confirmTurn(), { signal });
-    confirming?.end(end === "done" ? undefined : "cannot-confirm");
+    let end = "aborted";
+    try {
+      if (signal?.aborted !== true)
+        end = await waitFor(this.#parts.clock, this.confirmTurn(), { signal });
+    } finally {
+      confirming?.end(end === "done" ? undefined : "cannot-confirm");
+    }
     if (end !== "done") throw notConfirmed();
   }
 
