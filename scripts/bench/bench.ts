@@ -8,7 +8,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
-import { configureGc } from "../../src/cli/proglog-node/gc-tuning.ts";
+import { configureGc } from "../../src/cli/proglog-node/v8-tuning.ts";
 import { tryAge } from "./age/try-age.ts";
 import { measureCalls } from "./calls/measure-calls.ts";
 import { compareClients } from "./clients/compare-clients.ts";

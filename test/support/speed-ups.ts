@@ -6,7 +6,7 @@ import { registerHooks } from "node:module";
 
 import { expect } from "vitest";
 
-import { keepNextTickOptimized } from "../../src/cli/proglog-node/gc-tuning.ts";
+import { keepNextTickOptimized } from "../../src/cli/proglog-node/v8-tuning.ts";
 
 const globals = globalThis as unknown as { hasSpeedUps?: boolean };
 

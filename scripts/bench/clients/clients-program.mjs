@@ -14,7 +14,7 @@ const taskMsMax = 600_000;
 const system = import(`./${settings.system}-calls.mjs`);
 let load;
 
-// Otherwise a pause could slow down one side permanently (`keepNextTickOptimized` in gc-tuning.ts).
+// Otherwise a pause could slow down one side permanently (`keepNextTickOptimized` in v8-tuning.ts).
 process.nextTick(() => (globalThis.keptTick = executionAsyncResource()));
 
 const tasks = {

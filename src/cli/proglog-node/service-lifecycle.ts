@@ -17,7 +17,7 @@ import {
   compileEarly,
   configureGc,
   keepNextTickOptimized,
-} from "./gc-tuning.ts";
+} from "./v8-tuning.ts";
 import { escapeKeepingColor } from "../terminal-text.ts";
 import { LogOutput } from "./log-output.ts";
 import type { StopRequest } from "./stop-request.ts";

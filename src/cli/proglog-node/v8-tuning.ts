@@ -1,5 +1,5 @@
 /**
- * Tunes V8's garbage collector for a node, which has few objects and large buffers.
+ * Tunes V8's garbage collector and compilers for a node, which has few objects and large buffers.
  *
  * V8 starts a full collection when the buffers have grown by about the size of the heap. The heap
  * of a node is small (16 MB), and tens of megabytes of records pass through its buffers every
@@ -28,7 +28,7 @@ export function configureGc(percent = growthPercent.most): void {
 
 /**
  * Makes V8 compile code sooner, and keep it. Much of a node's code runs only once for each entry,
- * so on a quiet cluster it would stay in the interpreter for hours.
+ * so on a quiet cluster it would stay in the interpreter for long.
  */
 export function compileEarly(): void {
   setFlagsFromString("--always-sparkplug --no-flush-bytecode");
