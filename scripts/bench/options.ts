@@ -49,15 +49,17 @@ Paired runs, in which two systems take turns in short slices:
   --set age        compare full tables with empty ones, watch a client's heap, and fail at a miss
   --scale N        with --set age: the share of the rows and calls (default 1)
   --only ROW,…     the small calls are append, last, record, commit, atomic, update and jobs.
-                   Others are single, read, batch, offset, compressed, last-skewed, idempotent,
-                   schedule, cancel, delete, transaction, hot, tenants, http, zones, regions, rate,
-                   and with --set age, heap. --peer bullmq adds one-node (jobs on a single node),
-                   and --peer etcd adds etcd3-append and etcd3-last (etcd's Node.js client)
+                   Others are single, read, batch, batch-keyed, offset, compressed, last-skewed,
+                   idempotent, schedule, cancel, delete, transaction, hot, tenants, http, zones,
+                   regions, rate, and with --set age, heap. --peer bullmq adds one-node (jobs on a
+                   single node), and --peer etcd adds etcd3-append and etcd3-last (etcd's Node.js
+                   client)
   --rounds N       how often all processes are started (default 8; for age and profiles 1)
   --seconds N      the time of each side for each row and round (default 8, for age 3)
   --warm-calls N   calls before a row is measured (default 10000; expensive rows make fewer)
   --records N      records in the logs that are read by key or offset (default 160000). In
                    last-skewed, each has 1000 bytes and its own key
+  --processes N    divide each side's clients among N processes (default 1)
   --plant N        plant a slowdown of N % in this build, to check the benchmark
   --idle N         N more workers or cursors wait beside the busy ones
   --profiles DIR   write CPU profiles of the warm leader, gateway and client for each row
@@ -85,6 +87,7 @@ const flags = {
   peer: { type: "string" },
   against: { type: "string" },
   clients: { type: "string" },
+  processes: { type: "string" },
   plant: { type: "string" },
   scale: { type: "string" },
   idle: { type: "string" },
@@ -118,6 +121,7 @@ export interface BenchOptions {
   /** Whether the systems take turns in short slices. */
   readonly isPaired: boolean;
   readonly shapes: readonly Shape[] | undefined;
+  readonly processes: number;
   /** In percent. */
   readonly plant: number | undefined;
   readonly scale: number;
@@ -169,6 +173,7 @@ export function readOptions(): BenchOptions | string {
     checkout: values.checkout === undefined ? undefined : resolve(values.checkout),
     isPaired,
     shapes: values.clients?.split(",").map(shapeOf),
+    processes: countOf("--processes", values.processes) ?? 1,
     plant: amountOf("--plant", values.plant, 1000),
     scale: amountOf("--scale", values.scale, 1) ?? 1,
     idle: countOf("--idle", values.idle),

@@ -34,7 +34,7 @@ async function watchHeap(settings: Settings, scale: number, say: Say): Promise<n
     const startMs = performance.now();
     while (heapBytes.length < 10) {
       await side.ask("run", { calls, isWarmUp: true });
-      heapBytes.push((await side.ask("heap")) as number);
+      heapBytes.push(...((await side.ask("heap")) as number[]));
     }
     say(`${10 * calls} mixed calls: ${((performance.now() - startMs) / 1000).toFixed(1)} s`);
   });

@@ -17,20 +17,26 @@ let load;
 // Otherwise a pause could slow down one side permanently (`keepNextTickOptimized` in v8-tuning.ts).
 process.nextTick(() => (globalThis.keptTick = executionAsyncResource()));
 
+/** This process's part of a side's clients or calls. */
+const shareOf = (count) => Math.floor((count + settings.part) / (settings.processes ?? 1));
+
 const tasks = {
-  fill: async ({ row }) => (await system).fill?.(row.call),
-  async start({ row }) {
-    const call = settings.system === "proglog" ? row.call : (row.peerCall ?? row.call);
-    return (await system).rows[call]((load = new Load(row)));
+  async fill({ row }) {
+    if (settings.part === 0) await (await system).fill?.(row.call);
   },
-  supply: ({ calls }) => load.supply(calls),
-  run: ({ calls, isWarmUp }) => load.run(calls, isWarmUp),
+  async start({ row }) {
+    const shape = { ...row.shape, clients: shareOf(row.shape.clients) };
+    const call = settings.system === "proglog" ? row.call : (row.peerCall ?? row.call);
+    return (await system).rows[call]((load = new Load({ ...row, shape })));
+  },
+  supply: ({ calls }) => load.supply(shareOf(calls)),
+  run: ({ calls, isWarmUp }) => load.run(shareOf(calls), isWarmUp),
   waste({ microseconds }) {
     const used = () => {
       const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
       return user + system;
     };
-    const end = used() + microseconds;
+    const end = used() + shareOf(microseconds);
     while (used() < end);
   },
   end: () => load.end(),

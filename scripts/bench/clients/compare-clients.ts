@@ -46,17 +46,22 @@ export async function compareClients(
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
-  const { shapes = usualShapes, idle, within, profiles } = options;
+  const { shapes = usualShapes, idle, processes, within, profiles } = options;
   const rows = rowsOf(wantedNames(options), shapes);
+  if (rows.some(({ shape }) => shape.clients < processes)) {
+    throw new Error("--processes must not exceed the clients of any row");
+  }
   const measured = new Map(rows.map((row) => [row, new Array<Pair[]>()]));
   const systems = systemsOf(options);
   for (const setup of new Set(rows.map((row) => row.setup))) {
     const wanted = rows.filter((row) => row.setup === setup);
     const { records = setup === "zones" || setup === "regions" ? 8000 : 160_000 } = options;
     for (let round = 0; round < options.rounds; round += 1) {
-      await withSides(systems, { setup, idle, records, within, profiles }, async (sides) => {
-        await Promise.all(sides.map(async (side) => fillLogs(side, wanted)));
+      const settings = { setup, idle, processes, records, within, profiles };
+      await withSides(systems, settings, async (sides) => {
         for (const row of wanted) {
+          // Filling a later row's log now would push this row's keys out of the nodes' memory.
+          await Promise.all(sides.map(async (side) => fillLogs(side, [row])));
           measured.get(row)?.push(await measureRow(sides, { row, round }, options, say));
         }
       });

@@ -15,19 +15,23 @@ export async function fillLogs(side: Side, rows: readonly Pick<Row, "call">[]): 
 }
 
 /** @param percent The slowdown to plant. */
-function runnerOf({ ask, clientPid, gatewayPid, pids }: Side, percent: number): Runner {
-  const client = processorClock([clientPid]);
+function runnerOf({ ask, clientPids, gatewayPid, pids }: Side, percent: number): Runner {
+  const client = processorClock(clientPids);
   const gatewayPids = gatewayPid === undefined ? [] : [gatewayPid];
   const gateway = processorClock(gatewayPids);
   const leader = processorClock([pids.leader]);
   const followers = processorClock(pids.followers);
   const runner: Runner = {
-    run: async (calls, isWarmUp) => (await ask("run", { calls, isWarmUp })) as Timed,
+    async run(calls, isWarmUp) {
+      const parts = (await ask("run", { calls, isWarmUp })) as Timed[];
+      const latenciesMs = parts.flatMap((part) => part.latenciesMs);
+      return { ms: Math.max(...parts.map(({ ms }) => ms)), latenciesMs };
+    },
     supply: async (calls) => ask("supply", { calls }),
     lap: () => ({ client: client(), gateway: gateway(), leader: leader(), followers: followers() }),
   };
   if (percent === 0) return runner;
-  const lap = processorClock([clientPid, ...gatewayPids, pids.leader, ...pids.followers]);
+  const lap = processorClock([...clientPids, ...gatewayPids, pids.leader, ...pids.followers]);
   const waste = async (microseconds: number) => ask("waste", { microseconds });
   return slowed(runner, { percent, lap, waste });
 }
@@ -37,7 +41,7 @@ function profiledPids(sides: readonly Side[], { name, shape }: Row): Record<stri
   for (const side of sides.filter(({ cluster }) => cluster !== undefined)) {
     const prefix = `${side.name}-${name}-${shape.clients}x${shape.depth}`;
     pids[`${prefix}-leader`] = side.pids.leader;
-    pids[`${prefix}-client`] = side.clientPid;
+    for (const [at, pid] of side.clientPids.entries()) pids[`${prefix}-client${at || ""}`] = pid;
     if (side.gatewayPid !== undefined) pids[`${prefix}-gateway`] = side.gatewayPid;
   }
   return pids;

@@ -52,7 +52,7 @@ const contents = {
   tiny: (log) => inBulk(log, 10, keyed),
   reminders: (log) => log.queue("senders").set({}),
 };
-const keyedLogs = ["small", "bulk", "skewed", "tiny", "reminders"];
+const keyedLogs = ["small", "bulk", "skewed", "wide", "tiny", "reminders"];
 const logsOf = {
   jobs: ["empty"],
   tenants: ["empty"],
@@ -67,6 +67,7 @@ const logsOf = {
   "http-get-node": ["default"],
   "http-get-gateway": ["default"],
   read: ["long"],
+  "batch-keyed": ["wide"],
   cancel: ["reminders"],
   mixed: ["small", "a", "b", "tiny", "reminders", "tasks"],
 };
@@ -188,6 +189,8 @@ const calls = {
   append: (client) => client.produce(value),
   idempotent: (client) => client.produce(value, { idempotencyKey: newName() }),
   batch: (client) => Promise.all(times(1000, () => client.produce(value))),
+  "batch-keyed": (client) =>
+    Promise.all(times(1000, () => client.log("wide").produce(value, { key: anyKey() }))),
   atomic: (client) =>
     client.produceAtomic(
       logsOf.atomic.map((name) => ({ log: client.log(name), records: [value] })),
@@ -282,7 +285,7 @@ export const rows = {
   /** A backlog would leave no worker idle. So with idle workers, each job adds the next. */
   async jobs(load, hasTenants = false) {
     const [adder] = await load.open(connect, 1);
-    const name = newName();
+    const name = `jobs-${load.clients}-${load.depth}-${hasTenants}`;
     const log = adder.log(name, { create: true });
     await log.queue("q0").set({ leaseMs });
     // Another build runs the same jobs without the setting, which shows what fairness costs.

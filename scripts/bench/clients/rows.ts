@@ -113,6 +113,12 @@ const kinds: readonly Kind[] = [
     shape: { clients: 1, depth: 4 },
     warmShare: 0.03,
   },
+  {
+    name: "batch-keyed",
+    title: "1000 appends with keys at once",
+    shape: { clients: 1, depth: 4 },
+    warmShare: 0.015,
+  },
   { name: "cancel", title: "add a delayed job, cancel it by key", shape: alone, warmShare: 0.1 },
   { name: "delete", title: "create, use and delete a log", shape: alone, warmShare: 0.01 },
   ...peerKinds,

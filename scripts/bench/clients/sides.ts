@@ -1,4 +1,4 @@
-/** Starts each side of a comparison: a system's servers, and the process that runs its clients. */
+/** Starts each side of a comparison: a system's servers, and the processes of its clients. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
@@ -23,6 +23,8 @@ export interface Settings {
   readonly setup: Setup;
   /** Workers or cursors that wait beside the busy ones. */
   readonly idle?: number | undefined;
+  /** How many processes run the clients. By default, one. */
+  readonly processes?: number;
   readonly records: number;
   readonly within: string;
   readonly profiles?: string | undefined;
@@ -36,9 +38,9 @@ export interface Side {
   readonly cluster?: TestCluster;
   readonly pids: ClusterPids;
   readonly gatewayPid?: number | undefined;
-  readonly clientPid: number;
-  /** Gives clients-program.mjs a task. */
-  readonly ask: (task: Task, terms?: object) => Promise<unknown>;
+  readonly clientPids: readonly number[];
+  /** Gives each process of clients-program.mjs a task, and returns their answers. */
+  readonly ask: (task: Task, terms?: object) => Promise<unknown[]>;
   /** Asks the servers which one leads now. */
   readonly leaderPid: () => Promise<number>;
   /** Waits until the servers have compressed their data. */
@@ -75,16 +77,24 @@ export async function withSides(
 }
 
 async function withProgram(
-  side: Omit<Side, "ask" | "clientPid">,
+  side: Omit<Side, "ask" | "clientPids">,
   target: Settings & { readonly system: string; readonly address: string },
   use: Use,
 ): Promise<void> {
-  const program = new Program("../clients/clients-program.mjs", target, withProbe(target.profiles));
+  const path = "../clients/clients-program.mjs";
+  const programs = Array.from(
+    { length: target.processes ?? 1 },
+    (_, part) => new Program(path, { ...target, part }, withProbe(target.profiles)),
+  );
   const ask: Side["ask"] = async (task, terms) => {
-    program.send({ task, ...terms });
-    return program.nextMessage();
+    for (const program of programs) program.send({ task, ...terms });
+    return Promise.all(programs.map(async (program) => program.nextMessage()));
   };
-  return use({ ...side, ask, clientPid: program.pid }).finally(async () => program.close());
+  try {
+    await use({ ...side, ask, clientPids: programs.map(({ pid }) => pid) });
+  } finally {
+    await Promise.all(programs.map(async (program) => program.close()));
+  }
 }
 
 async function untilCompressed({ httpUrl }: NodeProcess): Promise<void> {

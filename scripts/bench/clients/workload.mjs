@@ -1,7 +1,7 @@
 /** The data of clients-program.mjs, which is the same for every system. */
 import { randomUUID } from "node:crypto";
 
-/** `Settings` in sides.ts. */
+/** `Settings` in sides.ts, and the number of this process as `part`. */
 export const settings = JSON.parse(process.argv[2]);
 export const recordsPerKey = 4;
 const keyCount = Math.floor(settings.records / recordsPerKey);
@@ -9,7 +9,7 @@ const keyCount = Math.floor(settings.records / recordsPerKey);
 export const spareJobsPerCaller = 10;
 let nameCount = 0;
 
-export const newName = () => `new-${nameCount++}`;
+export const newName = () => `new-${settings.part}-${nameCount++}`;
 export const below = (count) => Math.floor(Math.random() * count);
 export const times = (count, make) => Array.from({ length: count }, (_, at) => make(at));
 export const anyKey = () => `key-${below(keyCount)}`;
