@@ -7,14 +7,9 @@
  */
 import { isIP } from "node:net";
 
-import { ProglogError } from "../../common/errors.ts";
+import { parse } from "tldts";
 
-/**
- * Names that the public DNS never delegates. No top-level domain has an underscore, but the name of
- * a Compose network does.
- */
-const privateName =
-  /^[^.]*$|\.(?:local(?:host|domain)?|internal|svc|lan|home|corp|test|home\.arpa|[^._]*_[^.]*)$/;
+import { ProglogError } from "../../common/errors.ts";
 
 class ForeignHostError extends ProglogError {
   constructor(name: string) {
@@ -30,6 +25,16 @@ class ForeignHostError extends ProglogError {
   }
 }
 
+/** True if the public DNS can't have the name. A malformed name with a dot isn't private. */
+function isPrivate(name: string): boolean {
+  if (!name.includes(".") || name.endsWith(".home.arpa")) return true;
+  const [, topLevel] = /\.([\w-]+)$/.exec(name) ?? [];
+  // In documents and tests, `.example` stands for a public domain.
+  if (topLevel === undefined || topLevel === "example") return false;
+  // The Public Suffix List has no rule for `za` itself, only for domains such as `co.za`.
+  return parse(`co.${topLevel}`, { extractHostname: false }).isIcann === false;
+}
+
 /**
  * The error for a Host header whose name a stranger could own.
  *
@@ -40,6 +45,6 @@ export function hostRefusal(header: string, allowed: readonly string[]): Proglog
   const matches = (one: string): boolean =>
     one.startsWith("*") ? name.endsWith(one.slice(1)) : name === one;
   const isAddress = isIP(name.startsWith("[") ? name.slice(1, -1) : name) !== 0;
-  if (isAddress || privateName.test(name) || allowed.some(matches)) return undefined;
+  if (isAddress || isPrivate(name) || allowed.some(matches)) return undefined;
   return new ForeignHostError(name);
 }

@@ -9,6 +9,8 @@ test.each([
   ...["localhost", "LOCALHOST.:5000", "app.localhost", "10.0.0.1:80", "[::1]:5000", "gateway"],
   ...["mac.local", "host.docker.internal", "log.default.svc", "log.default.svc.cluster.local"],
   ...["log-gateway-1.log_default", "Log.Example.com:443", "a.pods.example"],
+  ...["proglog.default:5000", "proglog.service.consul", "tasks.proglog", "proglog.dns.podman"],
+  ...["app", "a.home.arpa", "a.localdomain", "a.lan", "a.home", "a.corp", "a.test"],
 ])("the host %s is served", async (host) => {
   const gateway = await startGateway({ allowedHosts });
   expect((await send(gateway, "/Data", { headers: { host } })).status).toBe(200);
@@ -16,7 +18,10 @@ test.each([
 
 test.each([
   ...["pages.example", "pages.example.:5000", "localhost.pages.example", "127.0.0.1.nip.example"],
-  ...["a_b.example", "a.log.example.com", "evilpods.example", "a.local.example", "a.notlocal"],
+  ...["a_b.example", "a.log.example.com", "evilpods.example", "a.local.example"],
+  ...["example.com", "A.EXAMPLE.COM.:80", "a_b.example.com", "-a.example.com", "a.github.io"],
+  ...["proglog.dev", "a.xn--p1ai", "a.b.za", "a.ck", "a.in-addr.arpa", "evilhome.arpa"],
+  ...["example.com..", "example.com:80:80", "example.com:x"],
 ])("the host %s gets 421, and learns nothing", async (host) => {
   const gateway = await startGateway({ allowedHosts });
   for (const method of ["GET", "POST", "OPTIONS"]) {
