@@ -10,7 +10,7 @@ import type { YAMLError } from "yaml";
 
 import { ownerAdvice } from "../../common/denied-file.ts";
 import { UsageError } from "../../common/usage-error.ts";
-import { startOf, YamlPitfalls } from "./yaml-pitfalls.ts";
+import { oddSpace, refuseOddSpaces, startOf, YamlPitfalls } from "./yaml-pitfalls.ts";
 import type { Dialect, Refuse } from "./yaml-pitfalls.ts";
 
 const bytesMax = 1024 * 1024;
@@ -74,6 +74,9 @@ export function parseSettings(title: string, given: string, dialect: Dialect): S
   const document = parseDocument(text, { ...own, ...quiet, lineCounter, uniqueKeys: false });
   if (/^\s*\/[/*]/.test(text)) refuse(text.indexOf("/"), "a comment", "Start it with # instead.");
   const [error] = document.errors;
+  const fence = error === undefined ? -1 : text.search(/^(?:```|~~~)/m);
+  if (fence >= 0) refuse(fence, "a Markdown code fence", "Keep only the lines inside the fence.");
+  refuseOddSpaces(text, document, refuse);
   if (error?.code === "MULTIPLE_DOCS") refuse(error.pos[0], "a second document", "Merge the two.");
   if (error !== undefined) {
     const why = `${error.code.toLowerCase().replaceAll("_", " ")} at ${where(error.pos[0])}`;
@@ -104,6 +107,8 @@ function isAboutTag({ code }: YAMLError): boolean {
 /** The parser may notice a comment only in the next line. */
 function adviceFor(text: string, line: number): string {
   const near = text.split("\n", line).slice(-2);
+  if (near.some((one) => oddSpace.test(one)))
+    return " Retype the no-break or invisible space there.";
   if (/:\s+\*/.test(near.at(-1) ?? "")) return " Put a string that starts with * in quotes.";
   return near.some((one) => /(?:^|[\s,])\/[/*]/.test(one)) ? " Start a comment with #." : "";
 }

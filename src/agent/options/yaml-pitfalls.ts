@@ -3,8 +3,8 @@
  *
  * Invariants: the time grows linearly with the file. A cause never quotes the file.
  */
-import { isAlias, isMap, isNode, isPair, isScalar, isSeq } from "yaml";
-import type { Alias, Node, Pair, Scalar, YAMLMap } from "yaml";
+import { isAlias, isMap, isNode, isPair, isScalar, isSeq, visit } from "yaml";
+import type { Alias, Document, Node, Pair, Scalar, YAMLMap } from "yaml";
 
 /** What differs between the kinds of files. */
 export interface Dialect {
@@ -33,6 +33,23 @@ const opaqueTags = ["tag:yaml.org,2002:set", "tag:yaml.org,2002:omap"];
 const commentPattern = /^(?:-?\d[\d.eE+-]*|true|false|null)?\s*(?:\/[/*]|#)/;
 /** What other languages write into JSON, and numbers with a missing comma or an odd space. */
 const nonJsonPattern = /^(?:NaN|-?Infinity|undefined|None|[-\d.]*\s[-\d.\s]*)$/;
+/** Spaces that come with text from web pages and chats. YAML treats them as letters. */
+export const oddSpace = /[\u00a0\u2000-\u200b\u202f\u2060\u3000\ufeff]/;
+/** An odd space that was meant to indent or separate. Between words, it's part of the text. */
+const misplacedSpace = new RegExp(`${oddSpace.source}(?:(?<=(?:^ *-?|:).)|(?= *(?:#|$)))`, "m");
+
+/** Also works on a document with errors, which such a space often causes in another line. */
+export function refuseOddSpaces(text: string, document: Document, refuse: Refuse): void {
+  if (!oddSpace.test(text)) return;
+  visit(document, {
+    Scalar(_key, { type, range }) {
+      if (type !== "PLAIN" || !range) return;
+      const at = text.slice(range[0], range[1]).search(misplacedSpace);
+      const remedy = "Retype it as a plain space, or put the value in quotes.";
+      if (at >= 0) refuse(range[0] + at, "a no-break or invisible space", remedy);
+    },
+  });
+}
 
 export class YamlPitfalls {
   readonly #dialect: Dialect;
