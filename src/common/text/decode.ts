@@ -12,6 +12,15 @@ const labels: Partial<Record<string, string>> = { fffe: "utf-16le", feff: "utf-1
 /** The first two characters, or the first line end, have the NUL bytes of UTF-16. */
 const unmarkedUtf16 = /^(?:(?:[\t-\xff]\0){2}|(?:\0[\t-\xff]){2}|[^\n]*(?:\n\0|\r\0\n))/;
 const startBytes = 4096;
+/** The first bytes of compressed files, in hexadecimal. */
+const signatures = Object.entries({
+  gzip: /^1f8b08/,
+  zstd: /^28b52ffd/,
+  xz: /^fd377a585a00/,
+  bzip2: /^425a683.314159265359/,
+  lz4: /^04224d18/,
+  zip: /^504b0304/,
+});
 
 /** Returns the text without its mark. @throws UsageError that starts with `name`. */
 export function decodeText(bytes: Buffer, name: string): string {
@@ -24,7 +33,25 @@ export function isUtf16(bytes: Buffer): boolean {
   return bytes.toString("hex", 0, 2) in labels || unmarkedUtf16.test(start);
 }
 
-/** Converts lines from UTF-16. Other bytes may be binary, and pass unchanged. @throws UsageError */
+/** The name of the format, if the bytes start like a compressed file. */
+export function compressionOf(bytes: Buffer): string | undefined {
+  const start = bytes.toString("hex", 0, 10);
+  return signatures.find(([, signature]) => signature.test(start))?.[0];
+}
+
+/** @throws UsageError that starts with `name`. */
+export function refuseCompressed(bytes: Buffer, name: string): void {
+  const compression = compressionOf(bytes);
+  if (compression !== undefined)
+    throw new UsageError(`${name} is compressed with ${compression}. Decompress it first.`);
+}
+
+/**
+ * Converts lines from UTF-16, and refuses a compressed file. Other bytes may be binary, and pass
+ * unchanged.
+ *
+ * @throws UsageError
+ */
 export async function* asUtf8(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
   let held: Buffer = Buffer.alloc(0);
   let convert: Decode<Buffer> | undefined;
@@ -38,12 +65,14 @@ export async function* asUtf8(source: AsyncIterable<Buffer>): AsyncGenerator<Buf
 }
 
 function converterFor(start: Buffer): Decode<Buffer> {
+  refuseCompressed(start, "The input");
   if (!isUtf16(start)) return (bytes) => bytes;
   const decode = decoderFor(start, "The input");
   return (bytes, stream) => Buffer.from(decode(bytes, stream));
 }
 
 function decoderFor(start: Buffer, name: string): Decode<string> {
+  refuseCompressed(start, name);
   const decoder = new TextDecoder(labels[start.toString("hex", 0, 2)] ?? "utf-8", { fatal: true });
   return (bytes, stream) => {
     try {

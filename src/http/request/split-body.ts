@@ -9,7 +9,8 @@ import { isUtf8 } from "node:buffer";
 import { ProglogError } from "../../common/errors.ts";
 import type { RecordContent } from "../../common/record.ts";
 import { withoutByteOrderMark } from "../../common/text/byte-order-mark.ts";
-import { isUtf16 } from "../../common/text/decode.ts";
+import { compressionOf, isUtf16 } from "../../common/text/decode.ts";
+import { firstNonBlank, LineSplitter } from "../../common/text/lines.ts";
 import type { Steps } from "../../common/work-budget.ts";
 import { contentOf, isJsonType } from "./append-body.ts";
 import { tooLarge } from "./body.ts";
@@ -29,9 +30,7 @@ export interface BodyFormat {
 const splitCountMax = 100_000;
 /** The work between two yields, in the units of `WorkBudget`. */
 const stepWork = 100;
-const [tab, lineFeed, carriageReturn, space] = [0x09, 0x0a, 0x0d, 0x20];
 const [openBracket, openBrace] = [0x5b, 0x7b];
-const gzipStart = Buffer.from([0x1f, 0x8b, 0x08]);
 
 /** @throws ProglogError `invalid-request`, `record-too-large`, `unsupported-media-type`. */
 export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordContent[]> {
@@ -50,35 +49,31 @@ export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordConte
       "A form can't be split into records. With curl, use --data-binary @FILE, not -F.";
     throw new ProglogError("unsupported-media-type", detail);
   }
-  if (gzipStart.equals(bytes.subarray(0, gzipStart.length)))
-    throw invalid("The body is compressed. Send it with Content-Encoding: gzip.");
+  const compression = compressionOf(bytes);
+  if (compression !== undefined) {
+    const remedy = "Send it uncompressed, or as gzip with Content-Encoding: gzip.";
+    throw invalid(`The body is compressed with ${compression}. ${remedy}`);
+  }
   if (isUtf16(bytes)) throw invalid("The body is UTF-16. Save or send it as UTF-8.");
-  return yield* mode === "lines" ? splitLines(bytes, recordBytesMax) : splitArray(bytes);
+  return yield* mode === "lines" ? lineContents(bytes, recordBytesMax) : splitArray(bytes);
 }
 
-function* splitLines(bytes: Buffer, recordBytesMax: number): Steps<RecordContent[]> {
-  // A shipper's single event has no line feed either, and may contain a CR or end with one.
-  const endsWithReturn = bytes.at(-1) === carriageReturn && !bytes.includes(lineFeed);
-  if (endsWithReturn && bytes.subarray(0, -1).includes(carriageReturn))
-    throw invalid("The body has no line feed. Send it with LF or CRLF line endings, not CR.");
+function* lineContents(bytes: Buffer, recordBytesMax: number): Steps<RecordContent[]> {
+  const lines = new LineSplitter();
   const contents: RecordContent[] = [];
   const isAllText = isUtf8(bytes);
   let work = 0;
-  for (let start = 0, end, number = 1; start < bytes.length; start = end + 1, number += 1) {
-    const found = bytes[start] === lineFeed ? start : bytes.indexOf(lineFeed, start);
-    end = found < 0 ? bytes.length : found;
-    work += (8 + end - start) / 256;
+  for (const line of lines.split(bytes, { isLast: true })) {
+    work += (16 + line.length) / 256;
     if (work >= stepWork) {
       yield work;
       work = 0;
     }
-    const valueEnd = found > start && bytes[end - 1] === carriageReturn ? end - 1 : end;
-    if (valueEnd === start) continue;
     // Any line can start with a byte-order mark, if several files were concatenated.
-    const value = withoutByteOrderMark(bytes.subarray(start, valueEnd));
+    const value = withoutByteOrderMark(line);
     const first = firstNonBlank(value);
     if (first === undefined) continue;
-    if (value.length > recordBytesMax) throw tooLarge(`Line ${number}`, recordBytesMax);
+    if (value.length > recordBytesMax) throw tooLarge(`Line ${lines.number}`, recordBytesMax);
     const mayBeJson =
       (first === openBrace || first === openBracket) && (isAllText || isUtf8(value));
     const json = mayBeJson && (isShortJson(value) ?? Buffer.isBuffer(yield* scanJson(value)));
@@ -93,7 +88,7 @@ function* splitLines(bytes: Buffer, recordBytesMax: number): Steps<RecordContent
  * that isn't JSON is stored as text, so that one bad event doesn't cost a shipper its whole batch.
  */
 function* refuseMangledJson(bytes: Buffer, firstLine: Buffer): Steps<void> {
-  const isOneLine = !bytes.includes(lineFeed);
+  const isOneLine = !bytes.includes("\n");
   const fault = yield* scanJson(firstLine);
   if (Buffer.isBuffer(fault) || fault.kind !== (isOneLine ? "syntax" : "end")) return;
   yield bytes.length / 512;
@@ -120,13 +115,6 @@ function* splitArray(bytes: Buffer): Steps<RecordContent[]> {
     },
   });
   return contents;
-}
-
-function firstNonBlank(bytes: Buffer): number | undefined {
-  for (let at = 0; ; at += 1) {
-    const byte = bytes[at];
-    if (byte !== space && byte !== tab && byte !== carriageReturn && byte !== lineFeed) return byte;
-  }
 }
 
 function add(contents: RecordContent[], content: RecordContent): void {

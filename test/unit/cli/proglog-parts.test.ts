@@ -1,9 +1,8 @@
 /**
- * Parts of `proglog`: how it reads lines, writes to slow readers, and sums up many records.
+ * Parts of `proglog`: how it writes to slow readers, and sums up many records.
  */
 import { Writable } from "node:stream";
 
-import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import {
@@ -12,79 +11,11 @@ import {
   memberNamed,
 } from "../../../src/cli/proglog/members/member-lines.ts";
 import { Output } from "../../../src/cli/proglog/output.ts";
-import { linesOf } from "../../../src/cli/proglog/records/lines.ts";
 import { explanationLines } from "../../../src/cli/proglog/status.ts";
 import { tableLines } from "../../../src/cli/proglog/table.ts";
 import type { Explanation, MemberStatus } from "../../../src/common/api/cluster-status.ts";
 import { systemClock } from "../../../src/common/system.ts";
 import { ManualClock } from "../client/manual-clock.ts";
-
-async function* chunksOf(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
-  yield* chunks;
-}
-
-async function lines(chunks: readonly string[], bytesMax = 1000): Promise<string[]> {
-  const found: string[] = [];
-  const source = chunksOf(chunks.map((chunk) => Buffer.from(chunk)));
-  for await (const some of linesOf(source, bytesMax)) found.push(...some.map(String));
-  return found;
-}
-
-describe("lines", () => {
-  test("don't depend on how the bytes are split into chunks", async () => {
-    await fc.assert(
-      fc.property(
-        fc.array(fc.stringMatching(/^[ab\r]{0,5}$/)),
-        fc.array(fc.integer({ min: 1, max: 7 }), { minLength: 1 }),
-        async (texts, cuts) => {
-          const whole = texts.map((text) => `${text}\n`).join("");
-          const chunks: string[] = [];
-          for (let at = 0, nth = 0; at < whole.length; nth += 1) {
-            const size = cuts[nth % cuts.length] ?? 1;
-            chunks.push(whole.slice(at, at + size));
-            at += size;
-          }
-          expect(await lines(chunks)).toEqual(texts.map((text) => text.replace(/\r$/, "")));
-        },
-      ),
-    );
-  });
-
-  test("are the same in a file from Windows", async () => {
-    expect(await lines(["\ufeffa\r", "\nb\r\n", "c\rd"])).toEqual(["a", "b", "c\rd"]);
-    expect(await lines(["\ufeffalone"])).toEqual(["alone"]);
-  });
-
-  test("can be empty, and the last one doesn't need a line feed", async () => {
-    expect(await lines(["a\n\nb"])).toEqual(["a", "", "b"]);
-    expect(await lines([])).toEqual([]);
-    expect(await lines(["\n"])).toEqual([""]);
-  });
-
-  test.each([
-    ["in one chunk", ["ok\n", "12345\nrest"]],
-    ["over several", ["ok\n123", "45", "6\n"]],
-    ["without an end", ["ok\n1234", "56"]],
-  ])(
-    "that are too long are refused with their line number, but the lines before them are returned: %s",
-    async (_what, chunks) => {
-      const found: string[] = [];
-      const source = chunksOf(chunks.map((chunk) => Buffer.from(chunk)));
-      const reading = (async () => {
-        for await (const some of linesOf(source, 4)) found.push(...some.map(String));
-      })();
-      await expect(reading).rejects.toMatchObject({
-        code: "record-too-large",
-        fields: { line: 2 },
-      });
-      expect(found).toEqual(["ok"]);
-    },
-  );
-
-  test("can be exactly as long as the limit", async () => {
-    expect(await lines(["1234\n12", "34"], 4)).toEqual(["1234", "1234"]);
-  });
-});
 
 describe("output", () => {
   test("makes the writer wait until a slow reader has caught up", async () => {

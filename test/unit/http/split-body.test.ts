@@ -1,5 +1,6 @@
 /** How `?body=` turns bytes into records. */
 import { isUtf8 } from "node:buffer";
+import { zstdCompressSync } from "node:zlib";
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -103,12 +104,16 @@ test.each(["lines", "array"] as const)("%s refuses UTF-16 by name", (mode) => {
 });
 
 test("lines refuses CR line ends, but a line may contain a CR", () => {
-  expect(() => split("lines", "a\rb\r")).toThrow("not CR");
+  for (const body of ["a\rb\r", "a\rb"]) expect(() => split("lines", body)).toThrow("not CR");
   expect(split("lines", "a\rb\n").map(({ value }) => String(value))).toEqual(["a\rb"]);
 });
 
-test.each(["from Windows\r", "10 %\r20 %"])("lines takes the single event %j", (event) => {
-  expect(split("lines", event)).toHaveLength(1);
+test("lines takes a single event that ends with a CR", () => {
+  expect(split("lines", "from Windows\r")).toHaveLength(1);
+});
+
+test.each(["lines", "array"] as const)("%s refuses a compressed body by name", (mode) => {
+  expect(() => split(mode, zstdCompressSync("[1]\n"))).toThrow("compressed with zstd");
 });
 
 test.each([
@@ -131,7 +136,7 @@ test.each([
 
 test.each([
   ['{"n":1}{"n":2}', "--data-binary"],
-  ['{"n":1} {"n":2}\r{"n":3}', "--data-binary"],
+  ['{"n":1} {"n":2}\t{"n":3}', "--data-binary"],
   ['{\n  "n": 1\n}\n', "body=array"],
   ['\ufeff[\r\n  {"n": "é"},\r\n  {"n": 2}\r\n]', "body=array"],
   ['{\n  "n": 1\n}\n{\n  "n": 2\n}\n', "body=array"],

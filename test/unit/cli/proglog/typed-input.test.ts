@@ -2,6 +2,7 @@
  * `proglog` on a simulated cluster: files as people save them, and commands that change nothing.
  */
 import { PassThrough, Readable } from "node:stream";
+import { gzipSync, zstdCompressSync } from "node:zlib";
 
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
@@ -86,6 +87,25 @@ test("text with CR line ends is refused", async () => {
   const { code, stored, complaints } = await produce("--key k", "a\rb\r");
   expect(code).not.toBe(exitCodes.done);
   expect([stored, complaints]).toEqual(["", [expect.stringContaining("not CR")]]);
+});
+
+test.each([
+  ["gzip", gzipSync("a\nb\n")],
+  ["zstd", zstdCompressSync("a\nb\n")],
+  ["xz", Buffer.from("fd377a585a000004e6d6b446", "hex")],
+  ["bzip2", Buffer.from("BZh91AY&SY\n")],
+  ["lz4", Buffer.from("04224d186440a7", "hex")],
+  ["zip", Buffer.from("504b03040a000000", "hex")],
+])("a file that is compressed with %s is refused", async (format, input) => {
+  const { code, stored, complaints } = await produce("--key k", input);
+  expect(code).not.toBe(exitCodes.done);
+  expect([stored, complaints]).toEqual(["", [expect.stringContaining(`with ${format}.`)]]);
+});
+
+test("a compressed file that follows a plain one ends the input", async () => {
+  const input = Buffer.concat([Buffer.from("a\n"), gzipSync("b\n")]);
+  const complaints = [expect.stringMatching(/^Line 2: .*gzip/) as string];
+  expect(await produce("--key k", input)).toMatchObject({ stored: "a\n", complaints });
 });
 
 test("a blank line of text is a record", async () => {
