@@ -3,6 +3,8 @@
  *
  * No error shows either of them, because people put credentials into URLs.
  */
+import { isIP } from "node:net";
+
 import { UsageError } from "../../common/usage-error.ts";
 
 /** A key has at most 1024 bytes, and the names of objects need up to half of that. */
@@ -46,4 +48,22 @@ export function checkBucketEndpoint(endpoint: string): void {
     "--bucket-endpoint must be a URL such as https://host:9000, without credentials or a query. " +
       "Credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.",
   );
+}
+
+/**
+ * AWS's library would silently put such a bucket into the path.
+ *
+ * @throws UsageError unless the bucket's name can go in front of the endpoint's host name.
+ */
+export function checkVirtualHost(address: string, endpoint: string): void {
+  if (isIP(new URL(endpoint).hostname.replaceAll(/[[\]]/g, "")) !== 0) {
+    throw new UsageError(
+      "--bucket-virtual-hosted needs a host name in --bucket-endpoint, not an IP address.",
+    );
+  }
+  if (/[._]/.test(parseBucketAddress(address)?.name ?? "")) {
+    throw new UsageError(
+      "--bucket-virtual-hosted needs a bucket whose name has no dots or underscores.",
+    );
+  }
 }

@@ -3,9 +3,14 @@
  *
  * The S3 library is loaded only here, so a program without a bucket never loads it (ADR-0055).
  */
-import { systemBudget } from "../../common/system.ts";
+import { systemBudget, systemClock } from "../../common/system.ts";
 import type { Bucket } from "../../storage/bucket/bucket.ts";
-import { bucketAddressRule, checkBucketEndpoint, parseBucketAddress } from "./address.ts";
+import {
+  bucketAddressRule,
+  checkBucketEndpoint,
+  checkVirtualHost,
+  parseBucketAddress,
+} from "./address.ts";
 import { UsageError } from "../../common/usage-error.ts";
 
 export interface BucketLocation {
@@ -14,6 +19,8 @@ export interface BucketLocation {
   /** Undefined for AWS. */
   readonly endpoint?: string | undefined;
   readonly region?: string | undefined;
+  /** Puts the bucket's name in front of the endpoint's host name, instead of into the path. */
+  readonly isVirtualHosted?: boolean | undefined;
 }
 
 export interface OpenBucket extends Bucket {
@@ -31,12 +38,16 @@ export async function openBucket(
   location: BucketLocation,
   copiesFrom = location.address,
 ): Promise<OpenBucket> {
-  const { endpoint, region } = location;
+  const { endpoint, region, isVirtualHosted = false } = location;
   const [address, source] = [parseBucketAddress(location.address), parseBucketAddress(copiesFrom)];
   if (address === undefined || source === undefined) {
     throw new UsageError(`That isn't the address of a bucket. Use ${bucketAddressRule}.`);
   }
-  if (endpoint !== undefined) checkBucketEndpoint(endpoint);
+  if (endpoint !== undefined) {
+    checkBucketEndpoint(endpoint);
+    if (isVirtualHosted) checkVirtualHost(address.text, endpoint);
+  }
   const { S3Bucket } = await import("./s3-bucket.ts");
-  return new S3Bucket({ address, source, endpoint, region, lane: systemBudget.lane("bucket") });
+  const place = { address, source, endpoint, region, isVirtualHosted };
+  return new S3Bucket({ ...place, clock: systemClock, lane: systemBudget.lane("bucket") });
 }

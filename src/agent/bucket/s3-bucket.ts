@@ -20,8 +20,9 @@ import {
 } from "@aws-sdk/client-s3";
 import type { ListObjectsV2Output, S3ClientConfig } from "@aws-sdk/client-s3";
 
-import { unlessAborted } from "../../common/abort.ts";
+import { unlessAborted, withTimeout } from "../../common/abort.ts";
 import { assert } from "../../common/assert.ts";
+import type { Clock } from "../../common/clock.ts";
 import type { Lane } from "../../common/work-budget.ts";
 import { BucketError, KeptObjects, removeCountMax } from "../../storage/bucket/bucket.ts";
 import type {
@@ -49,6 +50,8 @@ export interface S3BucketParts {
   readonly source: BucketAddress;
   readonly endpoint: string | undefined;
   readonly region: string | undefined;
+  readonly isVirtualHosted: boolean;
+  readonly clock: Clock;
   /** Gives time for hashing and sending. */
   readonly lane: Lane;
 }
@@ -60,6 +63,8 @@ export interface S3BucketParts {
 const pool = { keepAlive: true, maxSockets: Infinity, maxFreeSockets: 64, timeout: 10_000 };
 /** The library's own requests for credentials have no signal, and all calls wait for them. */
 const silenceMsMax = 120_000;
+/** A call waits this long for credentials. Its caller's own timeout would blame the store. */
+const credentialsMsMax = 10_000;
 /** Without DeleteObjects, this many objects are deleted at once. */
 const singleDeletesMax = 32;
 
@@ -75,10 +80,10 @@ function regionFor({ endpoint, region }: S3BucketParts): string | undefined {
 }
 
 function configOf(parts: S3BucketParts): S3ClientConfig & { ignoreCache: true } {
-  const { endpoint } = parts;
+  const { endpoint, isVirtualHosted } = parts;
   const region = regionFor(parts);
   return {
-    ...(endpoint !== undefined && { endpoint, forcePathStyle: true }),
+    ...(endpoint !== undefined && { endpoint, forcePathStyle: !isVirtualHosted }),
     ...(region !== undefined && { region }),
     maxAttempts: 1,
     retryMode: "standard",
@@ -134,7 +139,11 @@ export class S3Bucket implements Bucket {
   readonly #own: BucketAddress;
   readonly #source: BucketAddress;
   readonly #lane: Lane;
-  readonly #client: S3Client;
+  readonly #clock: Clock;
+  readonly #config: S3ClientConfig;
+  #client: S3Client;
+  /** Shared by all calls that the store refuses meanwhile. */
+  #renewing: Promise<void> | undefined;
   /** False once the store has deleted single objects after it has rejected DeleteObjects. */
   #hasBatchDelete = true;
   #hasVersionIds = false;
@@ -146,7 +155,9 @@ export class S3Bucket implements Bucket {
     this.#own = parts.address;
     this.#source = parts.source;
     this.#lane = parts.lane;
-    this.#client = new S3Client(configOf(parts));
+    this.#clock = parts.clock;
+    this.#config = configOf(parts);
+    this.#client = new S3Client(this.#config);
   }
 
   /** A version id doesn't prove that deleted objects stay, so a deletion has the last word. */
@@ -307,12 +318,28 @@ export class S3Bucket implements Bucket {
   }
 
   /** A step of its own, because an error of STS looks like one of the store. */
-  async #loadCredentials(): Promise<void> {
+  async #awaitCredentials(loading: Promise<unknown>, signal: AbortSignal): Promise<void> {
+    const timeoutError = (): Error => Object.assign(new Error(), { code: "ETIMEDOUT" });
+    const limit = { clock: this.#clock, timeoutMs: credentialsMsMax, timeoutError, signal };
     try {
-      await this.#client.config.credentials();
+      await withTimeout(limit, async () => loading);
     } catch (error) {
+      signal.throwIfAborted();
       throw credentialsErrorOf(error);
     }
+  }
+
+  /** Loads the credentials again, because the store has refused them. */
+  async #renewCredentials(): Promise<void> {
+    const { credentials, requestHandler } = this.#client.config;
+    // By itself, the library renews only credentials that expire. Those in a file don't.
+    const { expiration } = await credentials({ forceRefresh: true });
+    if (expiration === undefined || expiration.getTime() > this.#clock.wallNow()) return;
+    // If STS fails, the library hides the error, returns the expired credentials, and doesn't ask
+    // again for a minute. A new client has none to return, so it gets new ones or the error.
+    const client = new S3Client({ ...this.#config, requestHandler });
+    await client.config.credentials();
+    this.#client = client;
   }
 
   /** Makes a call. If it fails or is aborted, its connection ends, even in the middle of a body. */
@@ -326,15 +353,14 @@ export class S3Bucket implements Bucket {
     const request = new AbortController();
     try {
       // The library doesn't look at its signal while it waits for credentials.
-      await unlessAborted(this.#loadCredentials(), signal);
+      await this.#awaitCredentials(this.#client.config.credentials(), signal);
       return await unlessAborted(run(request.signal), signal);
     } catch (error) {
       request.abort();
       signal.throwIfAborted();
       if (mayNeedNewCredentials(error)) {
-        // The library renews only credentials that say when they expire. Those in a file don't.
-        // If this fails, the next call reports what is still wrong.
-        this.#client.config.credentials({ forceRefresh: true }).catch(ignore);
+        this.#renewing ??= this.#renewCredentials().finally(() => (this.#renewing = undefined));
+        await this.#awaitCredentials(this.#renewing, signal);
       }
       throw bucketErrorOf(error);
     }

@@ -54,6 +54,10 @@ const byCode: readonly (readonly [RegExp, Verdict])[] = [
     /^(?:ExpiredToken|TokenRefreshRequired)/,
     ["stale", "The credentials have expired. Renew them."],
   ],
+  [
+    /^(?:VirtualHostDomainRequired|SecondLevelDomainForbidden|PathStyle)/,
+    ["refused", "It needs the bucket's name in the host name. Add --bucket-virtual-hosted."],
+  ],
   [/^RequestTimeTooSkewed$/, ["refused", "This machine's clock is wrong. Set it."]],
   [/^(?:AuthorizationHeaderMalformed|PermanentRedirect|IllegalLocation)/, wrongRegion],
   [
@@ -212,7 +216,7 @@ export function throwAboutBucket(thrown: unknown): never {
   throw new BucketError(
     "refused",
     "The store treats the bucket's name as an object key. Remove the bucket's name from the " +
-      "host or the path of --bucket-endpoint.",
+      "host or the path of --bucket-endpoint. If the host needs it, add --bucket-virtual-hosted.",
   );
 }
 

@@ -413,6 +413,11 @@ const bucket = {
     default: undefined,
     defaultText: "`AWS_REGION`, or `us-east-1` with an endpoint",
   },
+  bucketVirtualHosted: {
+    kind: "boolean",
+    help: "Put the bucket's name in front of the endpoint's host name, instead of into the path.",
+    default: false,
+  },
   bucketCacheBytes: {
     kind: "bytes",
     help: "Cache size for bucket reads.",

@@ -6,7 +6,7 @@
  * them doesn't check them again.
  */
 import type { Milliseconds } from "../../common/time-values.ts";
-import { checkBucketEndpoint } from "../bucket/address.ts";
+import { checkBucketEndpoint, checkVirtualHost } from "../bucket/address.ts";
 import { readValue, valueText, withDefaults } from "./option-kinds.ts";
 import type { ValueOf, ValuesOf } from "./option-kinds.ts";
 import { optionTable } from "./option-table.ts";
@@ -142,9 +142,14 @@ function checkTls({ tls, tlsCert, tlsKey, tlsCa }: OptionValues): void {
 }
 
 function checkBucket(values: OptionValues): void {
-  if (values.bucketEndpoint !== undefined) checkBucketEndpoint(values.bucketEndpoint);
-  for (const key of ["bucketEndpoint", "bucketRegion"] as const) {
-    if (values.bucket !== undefined || values[key] === undefined) continue;
+  const { bucket, bucketEndpoint: endpoint } = values;
+  if (endpoint !== undefined) checkBucketEndpoint(endpoint);
+  if (bucket !== undefined) {
+    if (endpoint !== undefined && values.bucketVirtualHosted) checkVirtualHost(bucket, endpoint);
+    return;
+  }
+  for (const key of ["bucketEndpoint", "bucketRegion", "bucketVirtualHosted"] as const) {
+    if (values[key] === undefined || values[key] === false) continue;
     throw new UsageError(`--${flagOf(key)} also needs --bucket.`);
   }
 }

@@ -13,6 +13,7 @@ export const bucketFlags = {
   cluster: { ...textFlag, describe: "Id of a cluster in the bucket" },
   "bucket-endpoint": { ...textFlag, describe: "Address of the bucket's server, if it isn't AWS" },
   "bucket-region": { ...textFlag, describe: "Region of the bucket" },
+  "bucket-virtual-hosted": { boolean: true, describe: "Put the bucket's name in the host name" },
 } as const satisfies Readonly<Record<string, Options>>;
 
 export const bucketCommand: ProglogCommand = {

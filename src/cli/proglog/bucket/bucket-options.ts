@@ -29,7 +29,14 @@ export function isBucketAddress(text: string): boolean {
 export function bucketLocationOf(address: string, split: SplitArguments, env: Env): BucketLocation {
   const endpoint = textOf(split, "bucket-endpoint") ?? variable(env, "PROGLOG_BUCKET_ENDPOINT");
   const region = textOf(split, "bucket-region") ?? variable(env, "PROGLOG_BUCKET_REGION");
-  return { address, endpoint, region };
+  return { address, endpoint, region, isVirtualHosted: isVirtualHosted(split, env) };
+}
+
+function isVirtualHosted(split: SplitArguments, env: Env): boolean {
+  if (split["bucket-virtual-hosted"] !== undefined) return isOn(split, "bucket-virtual-hosted");
+  const given = variable(env, "PROGLOG_BUCKET_VIRTUAL_HOSTED") ?? "false";
+  if (given === "true" || given === "false") return given === "true";
+  throw new UsageError("PROGLOG_BUCKET_VIRTUAL_HOSTED takes true or false.");
 }
 
 function variable(env: Env, name: string): string | undefined {

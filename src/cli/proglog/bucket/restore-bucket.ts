@@ -275,6 +275,7 @@ function lineOf(restored: RestoredFromBucket, options: BucketRestoreOptions): st
   const words = Object.entries(flags).flatMap(([flag, value]) =>
     value === undefined || options.isLocal ? [] : [`--${flag}`, quoted(value)],
   );
+  if (place.isVirtualHosted === true && !options.isLocal) words.push("--bucket-virtual-hosted");
   const what = `${countsText(countsOf(checkpoint))}, as of ${timeText(atMs)}`;
   const next = [startLine(dataDir), ...words].join(" ");
   return `${dataDir}: new cluster ${clusterId} with ${what}. ${next}`;

@@ -55,3 +55,13 @@ test("an endpoint or a region needs a bucket", () => {
     "--bucket-region also needs --bucket.",
   );
 });
+
+test.each([
+  [undefined, undefined, "also needs --bucket"],
+  ["s3://name", "http://127.0.0.1:1", "not an IP address"],
+  ["s3://name", "http://[::1]:1", "not an IP address"],
+  ["s3://my.name", "https://store.localhost", "no dots"],
+])("--bucket-virtual-hosted is refused with %s at %s", (bucket, bucketEndpoint, why) => {
+  const options = { bucket, bucketEndpoint, bucketVirtualHosted: true };
+  expect(() => nodeOptions(options, "host")).toThrow(why);
+});

@@ -1,4 +1,5 @@
 /** Roles, proxies, CA certificates and profiles, with mocks of S3, STS and a proxy on 127.0.0.1. */
+import dns from "node:dns";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -13,6 +14,7 @@ import { pipeline } from "node:stream";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { openBucket } from "../../../../src/agent/bucket/open-bucket.ts";
+import { systemClock } from "../../../../src/common/system.ts";
 import { freePort } from "../../../support/cluster/ports.ts";
 import { TestAuthority } from "../../../support/security/certificates.ts";
 import { errorXml, mockStore, reply } from "./mock-store.ts";
@@ -96,6 +98,62 @@ test("an STS that can't be reached, and a missing token file, are named", async 
   expect(await read(endpoint)).toMatch(/ECONNREFUSED.*reach STS/);
   vi.stubEnv("AWS_WEB_IDENTITY_TOKEN_FILE", `${fileWith("")}-not`);
   expect(await read(endpoint)).toContain("The token file can't be read (ENOENT)");
+});
+
+test("a failure to renew a role's credentials is named, and ends when STS is back", async () => {
+  const expiry = `<Expiration>${new Date(Date.now() + 3_600_000).toISOString()}</Expiration>`;
+  const grant = (key: string) =>
+    reply(200, role.replace("role", key).replace("</Credentials>", `${expiry}$&`));
+  const [store, sts] = [await mockStore(reply(200, "object")), await mockStore(grant("old"))];
+  useRole(sts.endpoint);
+  const bucket = await openBucket({ address: "s3://name", endpoint: store.endpoint });
+  onTestFinished(() => bucket.close());
+  const get = async (): Promise<string> => bucket.get("a", undefined, signal).then(String, String);
+  expect(await get()).toBe("object");
+
+  sts.answer = reply(503, "<ErrorResponse><Error><Code>Down</Code></Error></ErrorResponse>");
+  store.answer = reply(403, errorXml("AccessDenied"));
+  expect(await get()).toContain("The store answered 403");
+  store.answer = (response, request) => {
+    const isOld = request.headers.authorization?.includes("=old/") === true;
+    (isOld ? reply(400, errorXml("ExpiredToken")) : reply(200, "object"))(response, request);
+  };
+  expect(await get()).toContain("STS answered 503 Down");
+  expect(await get()).toContain("STS answered 503 Down");
+
+  sts.answer = grant("new");
+  await get();
+  expect(await get()).toBe("object");
+});
+
+test("an STS that hangs is named", async () => {
+  const timers = vi.spyOn(systemClock, "setTimer");
+  onTestFinished(() => timers.mockRestore());
+  const { endpoint } = await mockStore(() =>
+    timers.mock.calls.findLast(([delayMs]) => delayMs === 10_000)?.[1](),
+  );
+  useRole(endpoint);
+  expect(await read(endpoint)).toMatch(/ETIMEDOUT.*reach STS/);
+});
+
+test("--bucket-virtual-hosted moves the bucket's name from the path to the host", async () => {
+  const { lookup } = dns;
+  const toLoopback = (_: string, ...more: unknown[]): void =>
+    void Reflect.apply(lookup, dns, ["127.0.0.1", ...more]);
+  const names = vi.spyOn(dns, "lookup").mockImplementation(toLoopback);
+  onTestFinished(() => names.mockRestore());
+  const store = await mockStore(reply(403, errorXml("VirtualHostDomainRequired")));
+  const endpoint = store.endpoint.replace("127.0.0.1", "localhost");
+  expect(await read(endpoint)).toContain("Add --bucket-virtual-hosted.");
+
+  store.answer = reply(200, "object");
+  const bucket = await openBucket({ address: "s3://name/pre", endpoint, isVirtualHosted: true });
+  onTestFinished(() => bucket.close());
+  await bucket.get("a", undefined, signal);
+  expect(store.requests.map(({ headers, url }) => `${headers.host}${url}`)).toEqual([
+    expect.stringMatching(/^localhost:\d+\/name\/a\b/),
+    expect.stringMatching(/^name\.localhost:\d+\/pre\/a\b/),
+  ]);
 });
 
 test("AWS_CA_BUNDLE names a private authority", async () => {
