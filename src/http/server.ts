@@ -50,7 +50,8 @@ interface Connection {
   quietSinceMs: number;
 }
 
-const headerBytesMax = 16 * 1024;
+/** For the URL and the headers together. A token may take half of it. */
+const headerBytesMax = 32 * 1024;
 /**
  * Maximum number of requests on one connection that wait for their answers. Clients may send them
  * without waiting for earlier answers (pipelining).

@@ -9,6 +9,7 @@
 import { setMaxListeners } from "node:events";
 import type { Duplex } from "node:stream";
 
+import { tokenLengthMax } from "../common/api/token-length.ts";
 import type { Clock } from "../common/clock.ts";
 import { ProglogError } from "../common/errors.ts";
 import { isError } from "../common/realms.ts";
@@ -45,8 +46,8 @@ export interface ConnectionParts {
 
 /** The largest request other than Produce. Such a request may wait for a long time. */
 const requestBytesMax = 2 * 1024 * 1024;
-/** The largest request of a caller that isn't known yet. A JWT has up to 8 KiB. */
-const greetingBytesMax = 12 * 1024;
+/** The largest request of a caller that isn't known yet. It may carry a token. */
+const greetingBytesMax = tokenLengthMax + 4 * 1024;
 const ownBytesMax = 32 * 1024;
 /** The memory for an item of a request's lists, with what its handler keeps about it. */
 const itemBytes = 200;

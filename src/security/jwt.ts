@@ -4,7 +4,7 @@
  * inside a token is never used.
  */
 import { createLocalJWKSet, decodeJwt, decodeProtectedHeader, errors, jwtVerify } from "jose";
-import type { JSONWebKeySet, JWTVerifyGetKey, JWTVerifyOptions } from "jose";
+import type { JSONWebKeySet, JWK, JWTVerifyGetKey, JWTVerifyOptions } from "jose";
 
 type Claims = Readonly<Record<string, unknown>>;
 
@@ -22,9 +22,11 @@ export type Check = (token: string) => Promise<TokenProblem | undefined>;
 /** Bounds the work for a token that matches several keys. */
 const triedKeysMax = 8;
 const hashBits = [256, 384, 512];
+/** Two names of one algorithm. RFC 9864 replaces the first with the second. */
+const edwardsNames = ["EdDSA", "Ed25519"];
 const keySetAlgorithms = [
   ...["RS", "PS", "ES"].flatMap((family) => hashBits.map((bits) => `${family}${bits}`)),
-  "EdDSA",
+  ...edwardsNames,
 ];
 
 /** The claims of a token, unchecked. Undefined if it isn't a JWT. */
@@ -50,13 +52,24 @@ export function checkWithSecret(secret: string): Check {
 
 /** @returns Undefined for an empty set. @throws Error if this isn't a key set. */
 export function checkWithKeys(keySet: unknown): Check | undefined {
-  const keys = createLocalJWKSet(keySet as JSONWebKeySet);
-  const ids = (keySet as JSONWebKeySet).keys.map(({ kid }) => kid);
+  const given = createLocalJWKSet(keySet as JSONWebKeySet).jwks().keys;
+  const keys = createLocalJWKSet({ keys: given.map(forVerifying) });
+  const ids = given.map(({ kid }) => kid);
   if (ids.length === 0) return undefined;
   // A key that was converted from PEM has no id, but its tokens may name one.
   const isNameless = ids.every((id) => id === undefined);
   const find: JWTVerifyGetKey = isNameless ? async ({ alg }) => keys({ alg }) : keys;
   return checkWith(find, keySetAlgorithms, (kid) => kid === undefined || !ids.includes(kid));
+}
+
+/** Removes what a key may declare, but what would keep the library from verifying with it. */
+function forVerifying(given: JWK): JWK {
+  const key = { ...given };
+  // Web Crypto refuses a public key that lists any other operation, such as "sign".
+  if (Array.isArray(key.key_ops)) key.key_ops = key.key_ops.filter((name) => name === "verify");
+  // The key and its tokens may use different names.
+  if (key.crv === "Ed25519" && edwardsNames.includes(key.alg ?? "")) delete key.alg;
+  return key;
 }
 
 function checkWith(
@@ -81,11 +94,21 @@ function checkWith(
       if (error instanceof errors.JWKSMultipleMatchingKeys) {
         return { text: 'must name its key in the "kid" header, because its issuer has many keys' };
       }
-      // The library's own message may quote the token.
-      const text = "isn't signed with a key of its issuer";
-      return { text, mayBeNewKey: true, isKeyUnknown: isUnknown(decodeProtectedHeader(token).kid) };
+      const isKeyUnknown = isUnknown(decodeProtectedHeader(token).kid);
+      return { text: keyProblemOf(error, isKeyUnknown), mayBeNewKey: true, isKeyUnknown };
     }
   };
+}
+
+/** Doesn't use the library's own message, which may quote the token. */
+function keyProblemOf(error: unknown, isKeyUnknown: boolean): string {
+  if (error instanceof errors.JWKSNoMatchingKey && !isKeyUnknown) {
+    return `names a key whose type, "alg", "use" or "key_ops" doesn't allow its signature`;
+  }
+  if (error instanceof errors.JWKSInvalid || !(error instanceof errors.JOSEError)) {
+    return "needs a key that can't be used: it's malformed, private, or RSA below 2048 bits";
+  }
+  return "isn't signed with a key of its issuer";
 }
 
 /** During a rotation several keys can match, because `kid` is optional and needn't be unique. */

@@ -8,6 +8,7 @@ import type { Argv } from "yargs";
 
 import { formatDuration, parseDuration } from "../../common/text/duration.ts";
 import { UsageError } from "../../common/usage-error.ts";
+import { tokenLengthMax } from "../../common/api/token-length.ts";
 import { isToken } from "../../client/core/servers/token.ts";
 import type { SecretOptions } from "../../client/grpc/secrets.ts";
 import { formatValue } from "../../common/format-value.ts";
@@ -129,7 +130,8 @@ export function connectionOf(
     textOf(split, flag) ?? (env[name] === "" ? undefined : env[name]);
   const token = secretOf("token", "PROGLOG_TOKEN");
   if (token !== undefined && !isToken(token)) {
-    throw new UsageError("--token and PROGLOG_TOKEN take ASCII characters without spaces.");
+    const form = `up to ${tokenLengthMax} ASCII characters without spaces`;
+    throw new UsageError(`--token and PROGLOG_TOKEN take ${form}.`);
   }
   const logFromEnv = env["PROGLOG_LOG"] ?? "";
   const secrets = {

@@ -15,10 +15,13 @@ import { briefly, inTime, report, until } from "../../support/cluster/poll.ts";
 import { freePort } from "../../support/cluster/ports.ts";
 import { skipWithout } from "../../support/needs.ts";
 import { TestAuthority } from "../../support/security/certificates.ts";
+import { longestToken } from "../../support/security/provider.ts";
 import { blockWith } from "../documents/blocks.ts";
 
 const host = "log.example.com";
 const nginx = "/usr/sbin/nginx";
+/** The nodes are open, and ignore it. But it must pass through nginx. */
+const token = await longestToken();
 
 /** Starts nginx with the page's text that contains `part`. Only addresses and paths differ. */
 async function startNginx({ directory, nodes }: TestCluster, part = "ngx_stream_module") {
@@ -120,8 +123,8 @@ test("both clients go on through nginx while the leader is killed and frozen", a
   onTestFinished(async () => cluster.close());
   const { ca, http, rpc } = await startNginx(cluster);
   const clients = {
-    grpc: new Client({ servers: [rpc], discovery: false, tlsCa: ca, tlsServerName: host }),
-    http: new HttpClient({ servers: [`https://${http}`], fetch: fetchTrusting(ca) }),
+    grpc: new Client({ servers: [rpc], discovery: false, tlsCa: ca, tlsServerName: host, token }),
+    http: new HttpClient({ servers: [`https://${http}`], fetch: fetchTrusting(ca), token }),
   };
   for (const client of Object.values(clients)) onTestFinished(async () => client.close());
   const works = [await startWork(clients.grpc, "grpc"), await startWork(clients.http, "http")];
@@ -193,7 +196,12 @@ test("500 loops and a worker go on through grpc_pass while two of five nodes fai
   const cluster = await TestCluster.start({ nodeCount: 5 });
   onTestFinished(async () => cluster.close());
   const { ca, rpc } = await startNginx(cluster, "worker_rlimit_nofile");
-  const client = new Client({ servers: [rpc], discovery: false, tlsCa: ca, tlsServerName: host });
+  const options = { servers: [rpc], discovery: false, tlsCa: ca, tlsServerName: host };
+  {
+    await using withToken = new Client({ ...options, token });
+    expect(await withToken.endOffset()).toBe(0);
+  }
+  const client = new Client(options);
   onTestFinished(async () => client.close());
   const [work, loops] = [await startWork(client, "jobs"), await startLoops(client)];
   await Promise.all([work.goesOn(), loops.goesOn()]);

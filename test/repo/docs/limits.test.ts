@@ -116,7 +116,7 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   "records with `body=lines`": of("http/request/split-body", "splitCountMax"),
   "wait for a leader, with": of("http/routes/ingest-retries", "leaderWaitMsMax"),
   levels: of("http/request/json-scan", "jsonDepthMax"),
-  "headers of a request": of("http/server", "headerBytesMax"),
+  "URL and headers of a request": of("http/server", "headerBytesMax"),
   "time for the headers to arrive": http("headersTimeoutMs"),
   "time for the whole request to arrive": http("requestTimeoutMs"),
   "all request bodies": http("bodyBytesInFlightMax"),

@@ -5,6 +5,7 @@ import type { AddressInfo } from "node:net";
 
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 
+import { tokenLengthMax } from "../../../src/common/api/token-length.ts";
 import { accessContent } from "./tokens.ts";
 
 export const shop = {
@@ -29,6 +30,14 @@ export async function shopToken(claims: object = {}, secret = shop.secret): Prom
   return new SignJWT({ iss: "shop", aud: "proglog", ...acceptedFor(600_000), ...claims })
     .setProtectedHeader({ alg: "HS256" })
     .sign(new TextEncoder().encode(secret));
+}
+
+/** A token of the greatest length that servers accept. */
+export async function longestToken(): Promise<string> {
+  const claims = { exp: Math.ceil(acceptedFor(600_000).exp) };
+  const { length } = await shopToken({ ...claims, groups: "" });
+  const groups = "x".repeat(Math.floor(((tokenLengthMax - length) * 3) / 4));
+  return shopToken({ ...claims, groups });
 }
 
 /** A key of the issuer `company`. */

@@ -24,7 +24,7 @@ test.each([
   [
     "Cognito",
     {
-      iss: "https://cognito-idp.REGION.amazonaws.com/POOL-ID",
+      iss: "https://issuer-cognito-idp.REGION.amazonaws.com/POOL-ID",
       aud: undefined,
       client_id: "CLIENT-ID",
       token_use: "access",

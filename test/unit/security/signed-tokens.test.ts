@@ -78,7 +78,7 @@ test.each<[string, string | Promise<string>]>([
   ["22:12:51.000Z, and this server's clock says 2023-11-14T22:13:21", shopToken({ exp: now - 30 })],
   ["in seconds", shopToken({ exp: (now + 300) * 1000 })],
   ["is valid from", shopToken({ nbf: now + 31 })],
-  ["over 8192", shopToken({ filler: "x".repeat(8192) })],
+  ["over 16384", shopToken({ filler: "x".repeat(12_300) })],
   ["isn't a JWT", "one.two.three"],
   ...[
     null,
@@ -100,13 +100,34 @@ test.each<[string, string | Promise<string>]>([
   });
 });
 
-test.each(["RS256", "RS512", "PS256", "PS384", "ES256", "ES384", "ES512", "EdDSA"])(
+test.each(["RS256", "RS512", "PS256", "PS384", "ES256", "ES384", "ES512", "EdDSA", "Ed25519"])(
   "accepts %s from a key set",
   async (alg) => {
     const key = await newKey("key", alg);
     expect(await world([staff], [key.jwk]).codeOf(key.sign({ aud: ["a", "proglog"] }))).toBe("ok");
   },
 );
+
+test.each([
+  ["Ed25519", { alg: "EdDSA" }],
+  ["EdDSA", { alg: "Ed25519" }],
+  ["RS256", { key_ops: ["sign", "verify"] }],
+  ["ES256", { key_ops: ["verify", "deriveKey"] }],
+])("accepts %s with a key that has %j", async (alg, fields) => {
+  const key = await newKey("key", alg);
+  expect(await world([staff], [{ ...key.jwk, ...fields }]).codeOf(key.sign())).toBe("ok");
+});
+
+test.each([
+  [{ key_ops: ["sign"] }, "doesn't allow its signature"],
+  [{ use: "enc" }, "doesn't allow its signature"],
+  [{ alg: "Ed25519" }, "doesn't allow its signature"],
+  [{ x: "AAAA" }, "a key that can't be used"],
+])("blames a key with %j, and not the signature", async (fields, why) => {
+  const keys = [{ ...first.jwk, ...fields }];
+  const { refusal } = await world([staff], keys).permissionsOf(first.sign());
+  expect(refusal?.message).toContain(why);
+});
 
 test("entries match by all their claims and add up, and a fixed token may have dots", async () => {
   const { permissionsOf, codeOf } = world([

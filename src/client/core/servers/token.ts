@@ -8,12 +8,13 @@
  * Invariant: however many calls are refused with one token, the function is asked only once.
  */
 import { unlessAborted, withTimeout } from "../../../common/abort.ts";
+import { tokenLengthMax } from "../../../common/api/token-length.ts";
 import type { Clock } from "../../../common/clock.ts";
 import { ProglogError } from "../../../common/errors.ts";
 import type { ProglogErrorOptions } from "../../../common/errors.ts";
 import { closedError, hasCode } from "../support/errors.ts";
 
-const form = "1 to 8192 ASCII characters without spaces";
+const form = `1 to ${tokenLengthMax} ASCII characters without spaces`;
 /** The timeout of the token function. After it, the next try calls the function again. */
 const askMsMax = 10_000;
 /** After the function has failed, calls get its error for this long. */
@@ -28,7 +29,9 @@ export type RefusalCode = "unauthenticated" | "permission-denied";
 
 /** True if the text can be sent as a token. Only the nodes know whether the token is valid. */
 export function isToken(token: unknown): boolean {
-  return typeof token === "string" && /^[\x21-\x7e]{1,8192}$/.test(token);
+  return (
+    typeof token === "string" && token.length <= tokenLengthMax && /^[\x21-\x7e]+$/.test(token)
+  );
 }
 
 /** @throws ProglogError `invalid-request`. The message leaves out the token, which is a secret. */

@@ -91,7 +91,7 @@ describe("broken clients", () => {
     ["two lengths", `${head}Content-Length: 1\r\nContent-Length: 2\r\n\r\nx`],
     ["length and chunks", `${head}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\nx`],
     ["a chunk without a size", `${head}Transfer-Encoding: chunked\r\n\r\nzz\r\n`],
-    ["headers over 16 KiB", `GET /livez HTTP/1.1\r\nHost: a\r\nX: ${"x".repeat(20_000)}\r\n\r\n`],
+    ["headers over 32 KiB", `GET /livez HTTP/1.1\r\nHost: a\r\nX: ${"x".repeat(40_000)}\r\n\r\n`],
   ])("%s gets 400, and the connection closes", async (_, text) => {
     const gateway = await startGateway();
     const received = await new RawClient(gateway.port).send(text).closed();
