@@ -1,6 +1,6 @@
 # A cluster of any size, and one gateway on localhost:5000 (HTTP) and 127.0.0.1:8400 (gRPC).
 #
-#   docker-compose up -d --build --scale proglog-node=3
+#   docker compose up -d --build --scale proglog-node=3
 #   curl -H 'content-type: application/json' -d '{"message": "hello"}' http://localhost:5000/Data
 #
 # All nodes get the same --join: the name of their service, which resolves to all of them. New nodes
