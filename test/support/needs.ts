@@ -11,6 +11,7 @@ export const needs = {
   linux: "Linux with /proc and /dev/full",
   hosts: "root, namespaces, and the tools that break networks and disks",
   docker: "a Docker engine that the test can start",
+  compose: "the current Compose, from conda-forge",
   browser: "Chromium, and the tools that give it certificates",
   helm: "Helm",
   kubernetes: "the API server and the controller manager of Kubernetes, etcd and kubectl",

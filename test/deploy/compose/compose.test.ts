@@ -19,6 +19,7 @@ import type { TlsParts } from "../../support/security/certificates.ts";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.ts";
 import { Engine, whyNoEngine } from "./engine.ts";
 import { buildImage, composeImage } from "./images.ts";
+import { chosen } from "./programs.ts";
 import { Project } from "./project.ts";
 import type { Container } from "./project.ts";
 import { Tunnel, dial } from "./tunnel.ts";
@@ -30,7 +31,7 @@ let project: Project;
 let gatewayUrl = "";
 const acknowledged = new Map<number, string>();
 
-const reason = whyNoEngine();
+const reason = whyNoEngine() ?? chosen.whyNot;
 
 beforeAll(async () => {
   if (reason !== undefined) return;
@@ -40,7 +41,8 @@ beforeAll(async () => {
 });
 
 beforeEach((context) => {
-  skipWithout(context, "docker", reason);
+  skipWithout(context, "docker", whyNoEngine());
+  chosen.skipIfMissing(context);
 });
 
 afterEach(async ({ task }) => {
@@ -261,7 +263,7 @@ describe("the image", () => {
   });
 });
 
-describe("docker-compose", () => {
+describe(chosen.name, () => {
   test("builds the image once for all services", async () => {
     const { services } = parse(await project.compose("config")) as {
       services: Record<string, { readonly image: string; readonly build?: object }>;

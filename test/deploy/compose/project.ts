@@ -1,10 +1,11 @@
 /**
- * One compose project on a test's engine: runs docker-compose as a person types it, and inspects
- * the containers.
+ * One compose project on a test's engine: runs Compose as a person types it, and inspects the
+ * containers.
  */
 import { until } from "../../support/cluster/poll.ts";
 import { tell } from "./engine.ts";
 import type { Engine } from "./engine.ts";
+import { chosen } from "./programs.ts";
 
 export interface Container {
   readonly id: string;
@@ -38,18 +39,18 @@ export class Project {
     this.#files = override === undefined ? [] : ["-f", "docker-compose.yml", "-f", override];
   }
 
-  /** Runs docker-compose with the shipped file. */
+  /** Runs Compose with the shipped file. */
   async compose(...words: readonly string[]): Promise<string> {
     return this.composeWith({}, ...words);
   }
 
-  /** Runs docker-compose in a shell that has these variables. */
+  /** Runs Compose in a shell that has these variables. */
   async composeWith(
     variables: Readonly<Record<string, string>>,
     ...words: readonly string[]
   ): Promise<string> {
-    const command = ["docker-compose", ...this.#files, "-p", this.#name, ...words];
-    return tell(command, { env: { ...this.#engine.env, ...variables } });
+    const command = [...chosen.command, ...this.#files, "-p", this.#name, ...words];
+    return tell(command, { env: { ...this.#engine.env, ...chosen.env, ...variables } });
   }
 
   /** Starts the project with this many replicas of `proglog-node`. */
