@@ -6,6 +6,7 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
+import { present } from "../../../src/common/assert.ts";
 import { ask, clusterStatus } from "../../support/cluster/http-client.ts";
 import type { Status } from "../../support/cluster/http-client.ts";
 import { briefly, report, until } from "../../support/cluster/poll.ts";
@@ -212,6 +213,43 @@ test("an update keeps the quorum if a pod is lost halfway, and loses no acknowle
   await checkGateway();
   await checkAll();
   report(`updating: ${load.summary()}`);
+});
+
+// Kubernetes 1.37 deletes old pods together if they briefly had no leader during an update.
+test("pods that are deleted together stop in turn, once a missing one is back", async () => {
+  const pods = [release.pod(0), release.pod(1)];
+  const stoppedCount = release.kubelet.stopped.length;
+  await release.lose(2);
+  for (const { url } of pods) {
+    await until("the loss to be noticed", async () => {
+      const { quorum, members } = await clusterStatus(url);
+      return quorum && members.some(({ alive }) => !alive) ? true : undefined;
+    });
+  }
+  load.start(gatewayUrl, 1);
+  await Promise.all(pods.map(async ({ name }) => namespace.call("DELETE", `pods/${name}`)));
+  await load.append(gatewayUrl, 50);
+  release.recover(2);
+  const patient = { timeoutMs: 120_000 };
+  const stopped = async () => release.kubelet.stopped[stoppedCount];
+  const [, first] = await until("a pod to stop", stopped, patient);
+  await untilReplaced(first);
+  const second = present(
+    pods.find((pod) => pod !== first),
+    "the other pod",
+  );
+  expect(await isAlive(second)).toBe(true);
+  await until(
+    "the other pod to stop",
+    async () => release.kubelet.stopped[stoppedCount + 1],
+    patient,
+  );
+  await untilReplaced(second);
+  await namespace.untilRolledOut();
+  await load.end();
+  expect(pods.flatMap(({ hookFailure }) => hookFailure ?? [])).toEqual([]);
+  await checkAll();
+  report(`deleting together: ${load.summary()}`);
 });
 
 test("evictions take one node at a time, even the leader", async () => {

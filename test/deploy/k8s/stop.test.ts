@@ -24,12 +24,14 @@ const kinds = {
   learner: { voter: false, alive: true, matchIndex: 100 },
 };
 
-/** The members, starting with the node that is to stop. */
+/** The members, in the order of their ids. */
 type View = readonly (keyof typeof kinds)[];
 
 interface Situation {
   /** What the node answers at each look. The last answer is repeated. */
   readonly views: readonly View[];
+  /** The id of the node that is to stop. The default is the first member. */
+  readonly id?: number;
   /** The node refuses this many looks at first. */
   readonly refusalCount?: number;
   readonly quorum?: boolean;
@@ -39,7 +41,7 @@ interface Situation {
 
 /** Runs the hook to its end. */
 async function stop(situation: Situation): Promise<{ code: number | null; lookCount: number }> {
-  const { views, quorum = true, refusalCount = 0, waitSeconds = 60, env } = situation;
+  const { views, id = 0, quorum = true, refusalCount = 0, waitSeconds = 60, env } = situation;
   let lookCount = 0;
   const server = createServer(({ url, headers }, response) => {
     const view = views[lookCount] ?? views.at(-1) ?? [];
@@ -47,7 +49,7 @@ async function stop(situation: Situation): Promise<{ code: number | null; lookCo
     const members = view.map((kind, id) => ({ id, ...kinds[kind] }));
     const isAllowed = headers.authorization === "Bearer read" && lookCount > refusalCount;
     response.statusCode = url === "/cluster" && isAllowed ? 200 : 401;
-    response.end(JSON.stringify({ node: { id: 0 }, quorum, commitIndex: 100, members }));
+    response.end(JSON.stringify({ node: { id }, quorum, commitIndex: 100, members }));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const variables = {
@@ -83,6 +85,31 @@ test.concurrent.each<[string, View]>([
   const views = [view, view, view.map(() => "up" as const)];
   expect(await stop({ views })).toEqual({ code: 0, lookCount: 3 });
 });
+
+test.concurrent(
+  "after a voter returns, a node waits for those with lower ids to stop",
+  async () => {
+    const views: View[] = [
+      ["up", "up", "down"],
+      ["up", "up", "up"],
+      ["up", "up", "up"],
+      ["down", "up", "up"],
+    ];
+    expect(await stop({ views, id: 0 })).toEqual({ code: 0, lookCount: 2 });
+    expect(await stop({ views, id: 1, waitSeconds: 2 })).toMatchObject({ code: 1 });
+  },
+);
+
+test.concurrent(
+  "nodes don't take turns if a voter only lagged, so all can stop together",
+  async () => {
+    const views: View[] = [
+      ["up", "up", "behind"],
+      ["up", "up", "up"],
+    ];
+    expect(await stop({ views, id: 1 })).toEqual({ code: 0, lookCount: 2 });
+  },
+);
 
 const needed: readonly View[] = [["up", "up", "down"]];
 

@@ -2,7 +2,7 @@
  * Upgrades and drains on a real API server with its controllers: from the last release and
  * from older ones, while pods are down, and after scaling by hand.
  */
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { beforeEach, describe, expect, test } from "vitest";
@@ -133,6 +133,58 @@ describe("while a pod is down", () => {
     await release.namespace.upgrade(next);
     await release.namespace.untilRolledOut();
     expect(await imagesOf(release)).toEqual(Array(replicas).fill("proglog:next"));
+  });
+});
+
+describe("with the rule for Kubernetes 1.37, which replaces all unavailable pods at once", () => {
+  /** Upgrades with a copy of the chart that applies this rule to the tests' older server too. */
+  async function upgrade(
+    { namespace }: EmptyRelease,
+    values: Readonly<Record<string, unknown>>,
+  ): Promise<string> {
+    const chart = join(namespace.directory, "proglog");
+    cpSync(chartDirectory, chart, { recursive: true });
+    const file = join(chart, "templates", "_update.tpl");
+    writeFileSync(file, readFileSync(file, "utf8").replace(">=1.37.0-0", ">=1.0.0-0"));
+    const command = ["helm", "upgrade", "log", chart, "--reuse-values"];
+    return namespace.run([...command, ...valueFlags(values)]);
+  }
+
+  /** Reports that these pods became ready a minute ago. */
+  async function recovered({ namespace }: EmptyRelease, ...ordinals: number[]): Promise<void> {
+    const lastTransitionTime = new Date(Date.now() - 60_000);
+    const status = { conditions: [{ type: "Ready", status: "True", lastTransitionTime }] };
+    for (const ordinal of ordinals) {
+      await namespace.call("PATCH", `pods/${setName}-${ordinal}/status`, { status });
+    }
+  }
+
+  const slow = { ...next, minReadySeconds: 3600 };
+
+  test("an update is refused until the quorum has been ready for minReadySeconds", async () => {
+    const release = await installed();
+    await recovered(release, 0, 2);
+    await expect(upgrade(release, slow)).rejects.toThrow(`: ${setName}-0, ${setName}-2. Try`);
+    await upgrade(release, next);
+    await release.namespace.untilRolledOut();
+  });
+
+  test("pods that aren't ready count too, unless no pod is ready", async () => {
+    const release = await installed();
+    await recovered(release, 1);
+    await upgrade(release, slow);
+    await release.namespace.untilRolledOut();
+    await release.fail(1, 2);
+    const later = { "image.tag": "later" };
+    await expect(upgrade(release, later)).rejects.toThrow(`: ${setName}-1, ${setName}-2. Try`);
+    await release.fail(0);
+    await upgrade(release, later);
+  });
+
+  test("an older server's updates don't wait for minReadySeconds", async () => {
+    const release = await installed();
+    await recovered(release, 0, 1, 2);
+    await release.namespace.upgrade(slow);
   });
 });
 

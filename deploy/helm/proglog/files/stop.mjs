@@ -4,7 +4,9 @@
  *     node stop.mjs WAIT_SECONDS PAUSE_SECONDS
  *
  * The controller of a StatefulSet with `Parallel` replaces a pod even if pods with lower numbers
- * are down. The node keeps running until this hook ends, and the other members still reach it.
+ * are down. From Kubernetes 1.37, it instead deletes all unavailable old pods at once, such as those
+ * that briefly had no leader. The node keeps running until this hook ends, and the other members
+ * still reach it.
  *
  * The program waits for at most WAIT_SECONDS. Then it pauses, so that Services stop sending requests
  * to the pod, and DNS learns the address of a pod that has just returned. It doesn't look again
@@ -22,6 +24,8 @@ const askCountMax = 3;
 const lookEveryMs = 250;
 /** A voter may be this many looks behind the leader, and an election may take this many. */
 const patienceLookCount = 20;
+/** The time that a node needs to stop, and the others need to notice it. */
+const noticeSeconds = 10;
 
 const [waitSeconds, pauseSeconds] = process.argv.slice(2).map(Number);
 const {
@@ -82,6 +86,21 @@ function isSpare({ node, members }, index) {
   return running.length > voters.length / 2;
 }
 
+/** True if there is no quorum or a voter is down, as opposed to a voter that only lags. */
+function isDegraded({ quorum, members }) {
+  return !quorum || members.some(({ voter, alive }) => voter && !alive);
+}
+
+/**
+ * How long the node must stay spare after the cluster recovers. Several hooks may have waited for
+ * that moment, and would stop their nodes together. So they take turns in the order of the ids, and
+ * each sees the previous node stop before its own turn comes.
+ */
+function turnMs({ node, members }) {
+  const earlier = members.filter(({ id, voter }) => voter && id < node.id);
+  return earlier.length * (pauseSeconds + noticeSeconds) * 1000;
+}
+
 /** After `helm uninstall`, the set has no name in DNS, and no missing pod will return. */
 async function isUninstalled() {
   return lookup(joinAddr.replace(/:\d+$/, "")).then(
@@ -93,6 +112,8 @@ async function isUninstalled() {
 async function untilSpare() {
   let recent = [];
   let obstacle = "";
+  let takesTurns = false;
+  let neededAt = 0;
   while (performance.now() < waitSeconds * 1000) {
     const status = await askPatiently();
     if (status instanceof Error) {
@@ -101,7 +122,15 @@ async function untilSpare() {
       obstacle = "other voters are still missing";
       recent = [...recent, status].slice(-patienceLookCount);
       const isLost = recent.filter(({ quorum }) => !quorum).length === patienceLookCount;
-      if (isLost || isSpare(status, recent[0].commitIndex)) return;
+      if (isLost) return;
+      if (!isSpare(status, recent[0].commitIndex)) {
+        takesTurns ||= isDegraded(status);
+        neededAt = performance.now();
+      } else if (takesTurns && performance.now() - neededAt < turnMs(status)) {
+        obstacle = "other nodes may still stop first";
+      } else {
+        return;
+      }
     }
     if (await isUninstalled()) return;
     await pause(lookEveryMs);

@@ -18,7 +18,7 @@ spec:
   replicas: {{ include "proglog.replicas" . }}
   serviceName: {{ include "proglog.headless" . }}
   # Start all pods at once: no node is ready before a quorum runs, and pod 0 needs answers from all
-  # others before it forms the cluster. Updates still replace one pod at a time.
+  # others before it forms the cluster. Updates still replace one available pod at a time.
   podManagementPolicy: Parallel
   minReadySeconds: {{ .Values.minReadySeconds }}
   updateStrategy:
