@@ -73,6 +73,8 @@ bucket:
   # Address of the bucket's server, if it isn't AWS.
   endpoint: ""
   region: ""
+  # True if the server needs the bucket's name in its host name, instead of in the path.
+  virtualHosted: ""
   # Name of a Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Without it, the nodes
   # use the role of their serviceAccount, through IRSA or Pod Identity.
   credentialsSecret: ""

@@ -5,6 +5,7 @@
 address: bucket
 endpoint: bucketEndpoint
 region: bucketRegion
+virtualHosted: bucketVirtualHosted
 cacheBytes: bucketCacheBytes
 bytesPerSecond: bucketBytesPerSecond
 backupIntervalMs: backupIntervalMs
