@@ -54,11 +54,25 @@ export function queuesByConcern<Queue extends WatchedQueue>(
   };
 }
 
+/** What the rules need to know about a cursor or a group. The node decides whether it's stuck. */
+export interface WatchedReader extends Pick<CursorDescription, "lag" | "deleted"> {
+  readonly stuckMs?: number | undefined;
+}
+
+/**
+ * True if a cursor has had consumers, and has none now. Only shares and claims raise the epoch.
+ * Once they have ended, nothing tells them apart.
+ */
+export function isStopped({ epoch, holder, consumers, group }: CursorDescription): boolean {
+  return epoch > 0 && holder === null && consumers === undefined && group === undefined;
+}
+
 /** @param rate The records per second that the cursor's log gets. */
 export function cursorConcernOf(
-  { lag, deleted = 0 }: Pick<CursorDescription, "lag" | "deleted">,
+  { lag, deleted = 0, stuckMs }: WatchedReader,
   rate: number,
 ): "deleted" | "behind" | undefined {
   if (deleted > 0) return "deleted";
+  if (stuckMs !== undefined) return "behind";
   return lag >= Math.max(lagWarned.records, lagWarned.seconds * rate) ? "behind" : undefined;
 }

@@ -201,6 +201,13 @@ export interface CursorDescription {
    * and only if there is such a record. It's an estimate if the record is offloaded.
    */
   readonly lagMs?: number;
+  /**
+   * How long a record has waited without a commit, if that is a minute or more. For a shared
+   * cursor, the longest `stuckMs` of its consumers. Only a listing with `withLagMs` has it.
+   */
+  readonly stuckMs?: number;
+  /** The offset before the change. Only the answer to a reset of an existing cursor has it. */
+  readonly before?: number;
   /** Number of unread records that retention has deleted; missing if there are none. */
   readonly deleted?: number;
   /** The name of the exclusive consumer that has claimed it. */
@@ -240,7 +247,8 @@ export type CursorRequest = {
   | {
       /** Creates the cursor, or moves it forward; with `reset`, also backwards. */
       readonly type: "put";
-      readonly offset: number;
+      /** An offset, or a past time (RFC 3339), which stands for the first record from then on. */
+      readonly offset: number | string;
       readonly epoch?: number | undefined;
       readonly reset?: boolean | undefined;
       /**
@@ -292,6 +300,8 @@ export interface CursorConsumer {
   readonly lag: number;
   /** How many of the 256 shards it reads. */
   readonly shardCount: number;
+  /** Set if the consumer is stuck. See `stuckMs` of the cursor. */
+  readonly stuckMs?: number;
 }
 
 /** A request of one consumer of a shared cursor. */

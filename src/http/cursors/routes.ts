@@ -23,7 +23,7 @@ import { ticketParameter } from "../routes/ticket-routes.ts";
 const epochSchema = { type: "integer", minimum: 1, maximum: 2 ** 32 - 1 } as const;
 const idParameter = query("id", cursorId.description, cursorId);
 const logIdParameter = query("logId", logIdSchema.description, logIdSchema);
-const lagParameter = query("withLagMs", "Also find each cursor's lagMs", {
+const lagParameter = query("withLagMs", "Also find each cursor's lagMs and stuckMs", {
   type: "boolean",
 } as const);
 const fromSchema = {
@@ -108,7 +108,10 @@ const put = jsonRoute({
     properties: {
       id: cursorId,
       logId: logIdSchema,
-      offset: integer,
+      offset: {
+        oneOf: [text, integer],
+        description: "The next record to read: an offset, or a past time (RFC 3339)",
+      },
       from: fromSchema,
       epoch: epochSchema,
       reset: { type: "boolean" },

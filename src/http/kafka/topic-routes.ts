@@ -89,7 +89,7 @@ const reset = jsonRoute({
       topic: text,
       to: {
         oneOf: [{ type: "string", enum: ["earliest", "latest"] }, integer],
-        description: "A number is the time of an append, in milliseconds since 1970",
+        description: "A number is a past time, in milliseconds since 1970",
       },
     },
   },

@@ -20,7 +20,11 @@ export async function offsetAtPastTime(
   timestampMs: number,
   { nowMs, future }: { readonly nowMs: number; readonly future: (time: string) => string },
 ): Promise<number> {
-  if (timestampMs > nowMs + skewMs) throw invalid(future(new Date(timestampMs).toISOString()));
+  if (timestampMs > nowMs + skewMs) {
+    // A number can lie beyond the last date.
+    const time = new Date(timestampMs);
+    throw invalid(future(Number.isNaN(time.getTime()) ? `${timestampMs} ms` : time.toISOString()));
+  }
   const from = { kind: "timestamp", timestampMs } as const;
   const page = await log
     .list({ from, limit: 1, bytesMax: 1, consistency: "local" })

@@ -18,8 +18,12 @@ import type {
 } from "../../gen/log/v1/log.ts";
 import { offsetFrom } from "../records.ts";
 
+function optionalToWire(value: number | undefined): bigint | undefined {
+  return value === undefined ? undefined : BigInt(value);
+}
+
 export function cursorToWire(cursor: CursorDescription): Cursor {
-  const { log, name, id, epoch, movedAt, group } = cursor;
+  const { log, name, id, epoch, movedAt, group, stuckMs, before } = cursor;
   return {
     log,
     name,
@@ -27,12 +31,18 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
     epoch,
     movedAt,
     group,
+    stuckMs: optionalToWire(stuckMs),
+    before: optionalToWire(before),
     offset: BigInt(cursor.offset),
     lag: BigInt(cursor.lag),
-    deleted: cursor.deleted === undefined ? undefined : BigInt(cursor.deleted),
+    deleted: optionalToWire(cursor.deleted),
     holder: cursor.holder ?? "",
-    consumers: (cursor.consumers ?? []).map((one) => ({ ...one, lag: BigInt(one.lag) })),
-    lagMs: cursor.lagMs === undefined ? undefined : BigInt(cursor.lagMs),
+    consumers: (cursor.consumers ?? []).map((one) => ({
+      ...one,
+      lag: BigInt(one.lag),
+      stuckMs: optionalToWire(one.stuckMs),
+    })),
+    lagMs: optionalToWire(cursor.lagMs),
     filter: cursor.filter === null ? "" : cursor.filter,
   };
 }
@@ -40,8 +50,13 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
 /** @throws ProglogError */
 export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
-  const { log, name, id, epoch, movedAt, deleted, group, lagMs, filter } = wire;
-  const consumers = wire.consumers.map((one) => ({ ...one, lag: offsetFrom(one.lag, "lag") }));
+  const { log, name, id, epoch, movedAt, deleted, group, lagMs, filter, stuckMs, before } = wire;
+  const consumers = wire.consumers.map((one) => ({
+    holder: one.holder,
+    lag: offsetFrom(one.lag, "lag"),
+    shardCount: one.shardCount,
+    ...(one.stuckMs !== undefined && { stuckMs: offsetFrom(one.stuckMs, "stuckMs") }),
+  }));
   return {
     log,
     name,
@@ -52,6 +67,8 @@ export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
     lag: offsetFrom(wire.lag, "lag"),
     ...(deleted !== undefined && { deleted: offsetFrom(deleted, "deleted") }),
     ...(lagMs !== undefined && { lagMs: offsetFrom(lagMs, "lagMs") }),
+    ...(stuckMs !== undefined && { stuckMs: offsetFrom(stuckMs, "stuckMs") }),
+    ...(before !== undefined && { before: offsetFrom(before, "before") }),
     holder: wire.holder === "" ? null : wire.holder,
     ...(consumers.length > 0 && { consumers }),
     ...(group !== undefined && { group }),
@@ -68,9 +85,13 @@ function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["chan
   switch (request.type) {
     case "put": {
       const { epoch = 0, reset = false, skippedErasures } = request;
-      const from = request.from === undefined ? undefined : BigInt(request.from);
-      const offset = BigInt(request.offset);
-      return { $case: "put", value: { offset, epoch, reset, from, skippedErasures } };
+      const from = optionalToWire(request.from);
+      // A node that doesn't know `time` refuses this offset. With 0, it would rewind the cursor.
+      const target =
+        typeof request.offset === "string"
+          ? { offset: BigInt(Number.MAX_SAFE_INTEGER), time: request.offset }
+          : { offset: BigInt(request.offset) };
+      return { $case: "put", value: { ...target, epoch, reset, from, skippedErasures } };
     }
     case "claim": {
       const { holder, epoch = 0, waitMs = 0, leaseMs } = request;
@@ -90,7 +111,7 @@ export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
   switch (change?.$case) {
     case "put": {
       const { epoch, reset, from: seen, skippedErasures } = change.value;
-      const offset = offsetFrom(change.value.offset, "offset");
+      const offset = change.value.time ?? offsetFrom(change.value.offset, "offset");
       const from = seen === undefined ? undefined : offsetFrom(seen, "from");
       const { id } = meant;
       return {

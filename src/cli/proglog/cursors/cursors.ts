@@ -151,7 +151,9 @@ async function set(
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }
   }
-  const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}`;
+  const old = cursor.before ?? (hasStayed ? undefined : before?.offset);
+  const was = old === undefined ? "" : `; it was at ${old}`;
+  const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}${was}`;
   const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
   await output.line(isJsonPrinted ? json : text);
   if (hasStayed && !reset && !isNew)

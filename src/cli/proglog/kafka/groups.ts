@@ -7,6 +7,7 @@
 import type { Argv } from "yargs";
 
 import { UsageError } from "../../../common/usage-error.ts";
+import { isStopped } from "../../../common/api/concerns.ts";
 import type {
   GroupDescription,
   GroupMember,
@@ -113,10 +114,8 @@ async function sharedGroups(
 ): Promise<SharedGroup[]> {
   const cursors = (await client.allCursors({ timeoutMs, signal }).catch(noneIfForbidden)) ?? [];
   return cursors.filter(isWanted).flatMap((cursor) => {
-    const { log, name, lag, deleted, consumers = [], epoch, holder, group } = cursor;
-    // Only shares and claims raise the epoch. Once they have ended, nothing tells them apart.
-    const isStopped = epoch > 0 && holder === null && group === undefined;
-    if (consumers.length === 0 && !isStopped) return [];
+    const { log, name, lag, deleted, consumers = [] } = cursor;
+    if (consumers.length === 0 && !isStopped(cursor)) return [];
     const state = consumers.length > 0 ? "shared" : "stopped";
     const sums = { memberCount: consumers.length, lag, ...(deleted !== undefined && { deleted }) };
     return { name, state, ...sums, topics: [{ topic: log, lag }], consumers };

@@ -1,6 +1,6 @@
 /**
- * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The client finds the
- * offset itself, so the node only ever gets an offset.
+ * Moves a cursor to an offset, a time, the start or the end, for `setCursor`. The leader resolves
+ * a time, and refuses a future one. The client turns the other positions into an offset.
  */
 import type { CursorDescription } from "../../../common/api/log-description.ts";
 import { beforeChange, invalid } from "../support/errors.ts";
@@ -24,17 +24,17 @@ export async function setCursor(
 ): Promise<CursorDescription> {
   // Over gRPC, the text "false" would count as true.
   if (typeof reset !== "boolean") throw invalid("Option reset must be true or false.");
-  if (typeof to === "object" && to.getTime() > log.calls.parts.clock.wallNow()) {
-    const what = `A cursor can't be moved to ${to.toISOString()}, which is in the future.`;
-    throw invalid(`${what} To skip all records, use "latest".`);
-  }
   const place = await beforeChange(log.place(limits));
   // This also finds a node that answers, because a change without an answer can't be repeated.
   const startOffset = await beforeChange(log.startOffset(limits));
   const isOffset = typeof to === "number" && to >= 0;
-  const found = isOffset ? to : to === "earliest" ? 0 : await beforeChange(offsetOf(to));
-  // Offset 0 stands for the oldest record, and stays there while retention deletes records.
-  const offset = isOffset || to === "latest" || found > startOffset ? found : 0;
+  const targetOf = async (): Promise<number | string> => {
+    if (typeof to === "object") return new Date(Math.max(0, to.getTime())).toISOString();
+    const found = isOffset ? to : to === "earliest" ? 0 : await beforeChange(offsetOf(to));
+    // Offset 0 stands for the oldest record, and stays there while retention deletes records.
+    return isOffset || to === "latest" || found > startOffset ? found : 0;
+  };
+  const offset = await targetOf();
   const put = { type: "put", ...place, name, offset, reset } as const;
   const cursor = await log.calls.ask("changeCursor", put, limits);
   // For a cursor that retention has overtaken, the oldest record lies ahead.

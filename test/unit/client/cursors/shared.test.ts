@@ -261,6 +261,38 @@ test("explain names a consumer that hangs, but not one on a quiet log", async ()
   expect(details).toEqual([expect.stringContaining('the consumer "hangs" of positions/trips.')]);
 });
 
+test("the list of cursors marks every consumer that hangs, and a group that has stopped", async () => {
+  const { cluster, admin, log, produce, join, hang } = await groupWorld();
+  const members = ["first", "second", "works"].map((holder) => join({ holder }));
+  const listed = async () => (await log.cursors({ withLagMs: true }))[0];
+  const codes = async () => (await admin.cluster.explain()).findings.map(({ code }) => code);
+  await cluster.advance(5000);
+  const thaws = [];
+  for (const member of members.slice(0, 2)) {
+    thaws.push(hang(member));
+    await produce(40);
+    await cluster.advance(1000);
+  }
+  expect(await listed()).not.toHaveProperty("stuckMs");
+  await cluster.advance(61_000);
+  const stuck = (await listed())?.consumers?.filter(({ stuckMs }) => stuckMs !== undefined);
+  expect(stuck?.map(({ holder }) => holder).sort()).toEqual(["first", "second"]);
+  expect(await codes()).not.toContain("reader-behind");
+
+  for (const thaw of thaws) thaw();
+  await cluster.advance(1000);
+  for (const member of members) member.leave();
+  await cluster.advance(120_000);
+  await produce(2);
+  expect(await listed()).not.toHaveProperty("stuckMs");
+  await cluster.advance(61_000);
+  expect((await listed())?.stuckMs).toBeGreaterThan(60_000);
+  expect(await codes()).toContain("reader-behind");
+  // A cursor that catches up has old records before it too.
+  await log.setCursor("trips", 81);
+  expect(await listed()).not.toHaveProperty("stuckMs");
+});
+
 test.each([
   [{ follow: false }, "needs the option cursor, and follow"],
   [{ exclusive: true }, 'combined with "exclusive"'],

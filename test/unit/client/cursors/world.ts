@@ -214,7 +214,8 @@ export class CursorWorld {
 
   async #changed(request: CursorRequest, signal: AbortSignal): Promise<CursorRow> {
     if (request.type === "put" && request.id === undefined) {
-      const { offset, from } = request;
+      const { from } = request;
+      const offset = Number(request.offset);
       // A node treats a second creation as a move.
       const { cursor } = this.#apply({ type: "create", log: 0, name, offset });
       return this.#apply({ type: "move", cursor, offset, epoch: 0, from });
@@ -223,8 +224,8 @@ export class CursorWorld {
     const { cursor } = row;
     switch (request.type) {
       case "put": {
-        const { offset, epoch = 0 } = request;
-        return this.#apply({ type: "move", cursor, offset, epoch });
+        const { epoch = 0 } = request;
+        return this.#apply({ type: "move", cursor, offset: Number(request.offset), epoch });
       }
       case "delete":
         return this.#apply({ type: "delete", cursor });

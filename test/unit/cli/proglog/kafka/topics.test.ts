@@ -150,7 +150,11 @@ test("a reset goes to a time or to either end in one entry, and creates missing 
   expect((await reset(time)).rows).toContainEqual(["1", "7", "60", "5"]);
   expect(leader().replica.appliedIndex).toBe(index + 1);
   expect(await offsetsOf("g")).toEqual([60, 60, 60]);
-  await reset("2999-01-01");
+  expect((await reset("2999-01-01")).complaints.join()).toContain("a future time");
+  const beyond = { name: "g", log: "clicks", to: Number.MAX_SAFE_INTEGER };
+  await expect(done(leader().call("resetGroup", beyond, anybody))).rejects.toThrow("a future time");
+  expect(await offsetsOf("g")).toEqual([60, 60, 60]);
+  await reset("latest");
   expect(await offsetsOf("g")).toEqual([65, 65, 65]);
   await reset("1960-01-01");
   await done(leader().topics.trim(leader().topics.logOf("clicks", 2) ?? 0, 20));
@@ -160,8 +164,24 @@ test("a reset goes to a time or to either end in one entry, and creates missing 
   ]);
   await reset("earliest");
   expect(await offsetsOf("g")).toEqual([0, 0, 20]);
-  const other = await run("groups", "reset", "typo", "--topic", "clicks", "--to", "-1h");
+  const other = await run("groups", "reset", "typo", "--topic", "clicks", "--to", "1960-01-01");
   expect(other.printed).toContain('created offsets for "typo"');
+});
+
+test("a cursor's move says where it was, and the node refuses a future time", async () => {
+  await commit("g", ["clicks~1"], 7);
+  const set = async (...words: string[]) => run("cursors", "set", "g", ...words, "--log=clicks~1");
+  expect((await set("9")).printed).toBe("g is at offset 9; it was at 7\n");
+  expect((await set("1960-01-01", "--reset")).printed).toBe("g is at offset 0; it was at 9\n");
+  expect((await set("2999-01-01")).complaints.join()).toContain("in the future");
+  for (const offset of ["2999-01-01T00:00:00Z", "soon"]) {
+    const put = { type: "put", log: "clicks~1", name: "g", offset, reset: true } as const;
+    const refusal = { code: "invalid-request" };
+    await expect(done(follower().call("changeCursor", put, anybody))).rejects.toMatchObject(
+      refusal,
+    );
+  }
+  expect(await offsetsOf("g")).toEqual([null, 0, null]);
 });
 
 test("a reset changes nothing while a reader has claimed one of the cursors", async () => {
