@@ -13,6 +13,8 @@ import { topicOf } from "../common/api/log-description.ts";
 import type { LogDescription } from "../common/api/log-description.ts";
 import { Dialogs } from "./components/actions.tsx";
 import { Chip, Heading, LiveRegion } from "./components/basics.tsx";
+import { keepFocus } from "./components/focus.ts";
+import { isLeaderless, MissingParts } from "./components/no-leader.tsx";
 import { SignIn } from "./components/sign-in.tsx";
 import { Floating, Tray } from "./components/stable-layout.tsx";
 import { address, linkTo } from "./data/address.ts";
@@ -87,13 +89,7 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
             <Banner cluster={cluster} />
           </Floating>
         )}
-        {!isLost && verdict && verdict.tone !== "good" && page !== "cluster" && (
-          <Floating>
-            <p class={`notice ${verdict.tone}`}>
-              <strong>{verdict.title}.</strong> {visible(verdict.text)}
-            </p>
-          </Floating>
-        )}
+        {!isLost && cluster.value && page !== "cluster" && <Trouble status={cluster.value} />}
         <Page status={cluster.value} />
         <Tray />
       </main>
@@ -111,6 +107,25 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
         everyMs={4000}
       />
     </div>
+  );
+}
+
+/** The notice about the cluster, unless it's healthy. */
+function Trouble({ status }: { readonly status: ClusterStatus }): VNode | null {
+  const { tone, title, text } = healthOf(status);
+  const hasLeader = status.leader !== null && status.quorum;
+  useEffect(() => {
+    isLeaderless.set(!hasLeader);
+    return () => isLeaderless.set(false);
+  }, [hasLeader]);
+  if (tone === "good") return null;
+  return (
+    <Floating>
+      <p class={`notice ${tone}`}>
+        <strong>{title}.</strong> {visible(text)}
+        <MissingParts />
+      </p>
+    </Floating>
   );
 }
 
@@ -213,4 +228,5 @@ function Banner({ cluster: { atMs, problem } }: { readonly cluster: Polled<unkno
   );
 }
 
+keepFocus();
 render(<App />, document.getElementById("app") ?? document.body);

@@ -23,24 +23,31 @@ interface Shown {
   readonly verb: string;
   /** The name that the user has to type first. */
   readonly name?: string;
+  /** Names what the dialog shows, for `withdraw`. */
+  readonly subject?: string | undefined;
+}
+
+/** A sentence that says what a change did, and a line for each of its parts. */
+export interface Report {
+  readonly text: string;
+  readonly details?: readonly string[];
 }
 
 /** The question before a destructive change. It closes as soon as the user agrees. */
-type Question = Shown;
+export type Question = Shown;
 
 /** A form stays open until its change has succeeded, so that a mistake loses nothing. */
 interface Form extends Shown {
   /** Makes the change, and returns a sentence that says what it did. */
-  readonly submit: (form: HTMLFormElement) => Promise<string>;
+  readonly submit: (form: HTMLFormElement) => Promise<string | Report>;
 }
 
 /** Makes a change, and returns a sentence that says what it did. */
-type Change = () => Promise<string>;
+type Change = () => Promise<string | Report>;
 type OpenDialog = Form | (Question & { readonly change: Change });
 
-interface Result {
+interface Result extends Report {
   readonly tone: "good" | "bad";
-  readonly text: string;
   readonly settingsOf?: string | undefined;
 }
 
@@ -50,6 +57,13 @@ address.listen(() => {
   asked.set(undefined);
   result.set(undefined);
 });
+
+/** Closes the dialog with this subject if it's open, and says why. */
+export function withdraw(subject: string, text: string): void {
+  if (asked.value?.subject !== subject) return;
+  asked.set(undefined);
+  result.set({ tone: "bad", text });
+}
 
 const loadingRights = "Your permissions are still loading.";
 const unknownRights = "The node hasn't reported your permissions yet.";
@@ -88,6 +102,9 @@ export function isSecondClick({ detail }: MouseEvent): boolean {
   return detail > 1;
 }
 
+/** Makes a question that needs facts from the node. */
+type FindQuestion = (round: Round) => Promise<Question>;
+
 type ActionProps = Parent & {
   /** Why it is disabled. */
   readonly refusal: string | undefined;
@@ -95,7 +112,10 @@ type ActionProps = Parent & {
   readonly label?: string;
   readonly isDangerous?: boolean;
   readonly isPrimary?: boolean;
-} & ({ readonly change: Change; readonly question?: Question } | { readonly form: Form });
+} & (
+    | { readonly change: Change; readonly question?: Question | FindQuestion }
+    | { readonly form: Form }
+  );
 
 /** A button that makes a change, after a question or a form if there is one. */
 export function Action(props: ActionProps): VNode {
@@ -107,7 +127,13 @@ export function Action(props: ActionProps): VNode {
     if (refusal !== undefined || isBusy) return;
     result.set(undefined);
     if ("form" in props) asked.set(props.form);
-    else if (props.question) asked.set({ ...props.question, change: props.change });
+    else if (typeof props.question === "function") {
+      setBusy(true);
+      const question = await withRound(props.question);
+      setBusy(false);
+      // The user may have opened another dialog meanwhile.
+      if (question && asked.value === undefined) asked.set({ ...question, change: props.change });
+    } else if (props.question) asked.set({ ...props.question, change: props.change });
     else {
       setBusy(true);
       result.set(await make(props.change));
@@ -155,7 +181,8 @@ export async function withRound<Value>(
 
 async function make(change: Change): Promise<Result> {
   try {
-    return { tone: "good", text: await change() };
+    const report = await change();
+    return { tone: "good", ...(typeof report === "string" ? { text: report } : report) };
   } catch (error) {
     const { message, outcome, settingsOf } = problemOf(error);
     return { tone: "bad", text: `${message} ${outcomes[outcome ?? ""] ?? ""}`, settingsOf };
@@ -176,6 +203,11 @@ export function Dialogs(): VNode {
           <p class={`notice ${said.tone}`}>
             <span>
               {visible(said.text, 500)} <SettingsLink log={said.settingsOf} />
+              {said.details && (
+                <span class="details" tabIndex={0} role="group" aria-label="Details">
+                  {said.details.join("\n")}
+                </span>
+              )}
             </span>
             <button type="button" onClick={() => result.set(undefined)}>
               Dismiss

@@ -13,6 +13,7 @@ import type { Concern } from "../data/concerns.ts";
 import { count, duration, fullTime, known } from "../data/format.ts";
 import type { Polled } from "../data/poll.ts";
 import { visible } from "../data/record-text.ts";
+import { NeedsLeader, useIsExplained } from "./no-leader.tsx";
 import { Floating, isLoading, Pending } from "./stable-layout.tsx";
 
 /** The properties of a component that wraps others. */
@@ -171,12 +172,15 @@ export function LoadStatus(props: {
   readonly what: string;
 }): VNode | null {
   const { problem, value } = props.of;
+  const isExplained = useIsExplained(problem);
   if (problem === undefined) return isLoading(props.of) ? <Pending /> : null;
   if (problem.code === "no-answer" && value !== undefined) return null;
+  const verb = value === undefined ? "show" : "update";
+  if (isExplained) return <NeedsLeader verb={verb} what={props.what} />;
   const notice = (
     <p class="notice warn" role="status">
       <strong>
-        Can't {value === undefined ? "show" : "update"} {props.what}.
+        Can't {verb} {props.what}.
       </strong>{" "}
       {visible(problem.message, 500)} <SettingsLink log={problem.settingsOf} />
     </p>

@@ -3,7 +3,7 @@
  * The card's record and its view are in the address.
  */
 import type { VNode } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 
 import { erasesKey } from "../../common/api/cleaning/removal.ts";
 import type { LogDescription } from "../../common/api/log-description.ts";
@@ -16,7 +16,7 @@ import { cut, formatted, hexDump, hexOfBase64, visible } from "../data/record-te
 import type { Header, ShownRecord } from "../data/record-text.ts";
 import { followWithToken } from "../data/requests.ts";
 import { Card, Chip, Facts, LoadStatus, Step, Time } from "./basics.tsx";
-import type { Fact } from "./basics.tsx";
+import type { Fact, Parent } from "./basics.tsx";
 import { RecordJobs } from "../queues/record-jobs.tsx";
 
 /** Characters of a value in a row, and in the card. A link leads to the whole record. */
@@ -55,6 +55,15 @@ function Bytes({ base64, max }: { readonly base64: string; readonly max: number 
   );
 }
 
+const rightToLeft = /[\p{sc=Arab}\p{sc=Hebr}\p{sc=Syrc}\p{sc=Thaa}\p{sc=Nkoo}\p{sc=Adlm}]/u;
+
+/** JSON runs from left to right, but each of its strings has its own direction. */
+function isolated(json: string): (VNode | string)[] {
+  if (!rightToLeft.test(json)) return [json];
+  const pieces = json.split(/("[^"\\]*(?:\\.[^"\\]*)*"?)/);
+  return pieces.map((piece) => (rightToLeft.test(piece) ? <bdi>{piece}</bdi> : piece));
+}
+
 /** The start of a record's value. */
 export function Preview({ record }: OfRecord): VNode {
   const { message, form } = record;
@@ -63,20 +72,51 @@ export function Preview({ record }: OfRecord): VNode {
   if (form === "null") return <Chip>no value</Chip>;
   if (form === "bytes") return <Bytes base64={message} max={16} />;
   if (message === "") return <span class="note">empty</span>;
+  const start = visible(message, lengthMax.row);
   const rest = message.length - cut(message, lengthMax.row).length;
   return (
     <>
-      <code class="preview">{visible(message, lengthMax.row)}</code>
+      <code class={form === "JSON" ? "preview json" : "preview"}>
+        {form === "JSON" ? isolated(start) : start}
+      </code>
       {rest > 0 && <span class="note">{counted(rest, "more character")}</span>}
     </>
   );
 }
 
+/** A table, and the card of its chosen record. Closing the card leads back to its row. */
+export function WithRecord(
+  props: Parent & {
+    readonly log: LogDescription | undefined;
+    readonly chosen: number | undefined;
+  },
+): VNode {
+  const { log, chosen } = props;
+  const own = useRef<HTMLDivElement>(null);
+  const opener = useRef<Element | null | undefined>(undefined);
+  useLayoutEffect(() => {
+    const { activeElement } = document;
+    if (chosen !== undefined) {
+      // Safari doesn't focus a link that is tapped.
+      const isInside = own.current?.contains(activeElement) === true;
+      opener.current = isInside ? activeElement : own.current?.querySelector(".chosen a");
+    } else if (opener.current instanceof HTMLElement) {
+      opener.current.focus({ preventScroll: true });
+      // In a narrow window, the card was above the table, so the page has scrolled to it.
+      if (matchMedia("(max-width: 1099px)").matches)
+        opener.current.scrollIntoView({ block: "center" });
+    }
+  }, [chosen === undefined]);
+  return (
+    <div ref={own} class={chosen === undefined ? "split" : "split open"}>
+      {chosen !== undefined && log && <RecordCard log={log} offset={chosen} />}
+      {props.children}
+    </div>
+  );
+}
+
 /** One record with everything that it has. */
-export function RecordCard(props: {
-  readonly log: LogDescription;
-  readonly offset: number;
-}): VNode {
+function RecordCard(props: { readonly log: LogDescription; readonly offset: number }): VNode {
   const { log, offset } = props;
   const path = recordsPath(log, { offset });
   const read = usePoll(path, recordAt(log, path), rereadIn(log));
@@ -86,13 +126,6 @@ export function RecordCard(props: {
   });
   const [previous, next] = around.value ?? [offset - 1, offset + 1];
   const place = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    // When the card closes, the focus returns to where it came from.
-    const opener = document.activeElement;
-    return () => {
-      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
-    };
-  }, []);
   useEffect(() => {
     if (!place.current?.contains(document.activeElement)) place.current?.focus();
   }, [offset]);
@@ -192,6 +225,7 @@ function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
   const json = useMemo(() => (form === "bytes" ? undefined : coloured(message)), [message, form]);
   const views = [...(json ? ["JSON"] : []), ...(form === "bytes" ? [] : ["Text"]), "Bytes"];
   const view = views.find((name) => name === address.value.query.as) ?? views[0];
+  const text = view === "Text" ? visible(message, lengthMax.card) : "";
   // The stored bytes may differ from the text, which has lost the spaces in JSON.
   const headers = { Accept: "application/octet-stream" };
   const bytes = usePoll(
@@ -213,9 +247,14 @@ function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
         ))}
       </nav>
       <LoadStatus of={bytes} what="the bytes" />
-      <pre tabIndex={0} role="group" aria-label="Value" class={view === "Bytes" ? "dump" : ""}>
+      <pre
+        tabIndex={0}
+        role="group"
+        aria-label="Value"
+        class={view === "Bytes" ? "dump" : json && "json"}
+      >
         {view === "JSON" && json}
-        {view === "Text" && visible(message, lengthMax.card)}
+        {view === "Text" && (json ? isolated(text) : text)}
         {view === "Bytes" && bytes.value}
       </pre>
     </>

@@ -13,12 +13,12 @@ import { PartitionNotice } from "../kafka/partition.tsx";
 import { List } from "../components/table.tsx";
 import type { Column } from "../components/table.tsx";
 import { linkTo, pathOf } from "../data/address.ts";
-import { readerConcerns, stuckConsumers } from "../data/concerns.ts";
-import type { RatedLog, WatchedCursor } from "../data/concerns.ts";
+import { cursorConcerns } from "../data/concerns.ts";
+import type { RatedLog } from "../data/concerns.ts";
 import { count, counted, zoneName } from "../data/format.ts";
 import type { Polled } from "../data/poll.ts";
-import { pageOf, visible } from "../data/record-text.ts";
-import { request, requestChange, unsent } from "../data/requests.ts";
+import { visible } from "../data/record-text.ts";
+import { requestChange } from "../data/requests.ts";
 
 const openConsumersMax = 5;
 
@@ -28,14 +28,16 @@ interface InLog {
 }
 
 /** The table of cursors. */
-export function CursorList(props: InLog & { readonly cursors: Polled<WatchedCursor[]> }): VNode {
+export function CursorList(
+  props: InLog & { readonly cursors: Polled<CursorDescription[]> },
+): VNode {
   const { log, cursors } = props;
-  const columns: Column<WatchedCursor>[] = [
+  const columns: Column<CursorDescription>[] = [
     { title: "Name", cell: (one) => <Name {...one} />, rank: ({ name, group }) => group ?? name },
     {
       title: "Status",
       kind: "wide",
-      cell: (one) => <Concerns of={readerConcerns(one, log.rate)} />,
+      cell: (one) => <Concerns of={cursorConcerns(one, log.rate)} />,
     },
     {
       title: "Offset",
@@ -82,16 +84,15 @@ export function holdersOf({ holder, consumers = [] }: CursorDescription): string
 }
 
 /** Who reads with a cursor. */
-export function Holders(cursor: WatchedCursor): VNode {
+export function Holders(cursor: CursorDescription): VNode {
   const { holder, consumers } = cursor;
   if (consumers === undefined) return <>{visible(holder ?? "–")}</>;
-  const stuck = stuckConsumers(cursor);
   return (
-    <details open={consumers.length <= openConsumersMax || stuck.length > 0}>
+    <details open={consumers.length <= openConsumersMax || cursor.stuckMs !== undefined}>
       <summary>{counted(consumers.length, "consumer")}</summary>
       {consumers.map((one) => (
         <div>
-          {visible(one.holder)} {stuck.includes(one) && <Chip tone="warn">stuck</Chip>}
+          {visible(one.holder)} {one.stuckMs !== undefined && <Chip tone="warn">stuck</Chip>}
           <span class="sub">
             {counted(one.shardCount, "shard")}, lag {count(one.lag)}
           </span>
@@ -122,15 +123,16 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
   const name = visible(cursor.group ?? cursor.name);
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const time = fieldOf(form, "time");
-    const offset = time === "" ? Number(fieldOf(form, "offset")) : await offsetAt(log, time);
+    const typed = Number(fieldOf(form, "offset"));
     // Offset 0 stands for the oldest record, even after retention has deleted more.
-    const to = offset <= log.startOffset && cursor.group === undefined ? 0 : offset;
+    const offset = typed <= log.startOffset && cursor.group === undefined ? 0 : typed;
+    const to = time === "" ? offset : new Date(time).toISOString();
     const body = JSON.stringify({ offset: to, reset: true, id: cursor.id, logId: log.id });
-    await requestChange(pathOf(["logs", log.name, "cursors", cursor.name]), {
-      method: "PUT",
-      body,
-    });
-    return `The cursor ${name} is at offset ${count(offset)} now.`;
+    const path = pathOf(["logs", log.name, "cursors", cursor.name]);
+    const answer = await requestChange(path, { method: "PUT", body });
+    const moved = JSON.parse(await answer.text()) as CursorDescription;
+    const was = `It was at ${count(moved.before ?? cursor.offset)}.`;
+    return `The cursor ${name} is at offset ${count(moved.offset)} now. ${was}`;
   };
   const held = cursor.holder === null ? undefined : "A consumer holds this cursor. Stop it first.";
   const body = <Target log={log} cursor={cursor} />;
@@ -143,16 +145,6 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
       Reset
     </Action>
   );
-}
-
-/** The offset of the first record at or after a local time, or else the log's end. */
-async function offsetAt({ name, id }: LogDescription, time: string): Promise<number> {
-  const from = `timestamp:${new Date(Math.max(0, Date.parse(time))).toISOString()}`;
-  const answer = await request(pathOf(["logs", name, "data"], { id, from, limit: 1 })).catch(
-    unsent,
-  );
-  const { records, next } = pageOf(await answer.text());
-  return records[0]?.offset ?? Number(next);
 }
 
 function Delete({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescription }): VNode {
@@ -188,6 +180,12 @@ function Delete({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescr
   );
 }
 
+function consumersAdvice({ consumers, group }: CursorDescription): string {
+  if (consumers !== undefined) return "All of its consumers continue from the new offset.";
+  if (group === undefined) return "Its next consumer starts at the new offset.";
+  return "Stop its consumers first. A running Kafka consumer would overwrite the new offset.";
+}
+
 function Target(props: {
   readonly log: LogDescription;
   readonly cursor: CursorDescription;
@@ -209,11 +207,7 @@ function Target(props: {
         It is at offset {count(offset)}. If you move it back, its reader gets records again. If you
         move it forward, its reader skips records.
       </p>
-      <p>
-        {props.cursor.consumers === undefined
-          ? "Stop its consumers first. A running Kafka consumer would overwrite the new offset."
-          : "All of its consumers continue from the new offset."}
-      </p>
+      <p>{consumersAdvice(props.cursor)}</p>
       <PartitionNotice log={props.log}>The other partitions stay as they are.</PartitionNotice>
       <label>
         New offset

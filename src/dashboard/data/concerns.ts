@@ -2,13 +2,15 @@
  * Describes what needs attention in a log or a queue, and makes the rows of the overview.
  * It doesn't touch the page.
  */
-import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../common/api/concerns.ts";
+import {
+  cursorConcernOf,
+  isStopped,
+  lostCountOf,
+  queuesByConcern,
+} from "../../common/api/concerns.ts";
+import type { WatchedReader } from "../../common/api/concerns.ts";
 import { topicOf } from "../../common/api/log-description.ts";
-import type {
-  CursorConsumer,
-  CursorDescription,
-  LogDescription,
-} from "../../common/api/log-description.ts";
+import type { CursorDescription, LogDescription } from "../../common/api/log-description.ts";
 import type { QueueStatus } from "../../common/api/queues/queues.ts";
 import { mayHaveHoles } from "../../common/api/record-count.ts";
 import { queuesOnFirstPartition } from "../../common/api/kafka/topics.ts";
@@ -17,23 +19,7 @@ import type { Tone } from "./cluster-health.ts";
 import { counted, duration } from "./format.ts";
 import { sumOf } from "./samples.ts";
 
-/** A reader needs attention if it has stalled for this long, however few records wait. */
-const lagWarnedMs = 60_000;
-/** A consumer of a group needs it sooner, if the other consumers have got further. */
-const stuckWarnedMs = 10_000;
-
-interface Reader extends Pick<CursorDescription, "lag" | "lagMs" | "deleted" | "consumers"> {
-  /** For how long it has stood still before an unread record. */
-  readonly stalledMs?: number;
-}
-
-/** A cursor with what the rules need to know about it. */
-export type WatchedCursor = CursorDescription & Reader;
-
-/** A cursor that is new or catches up has old records before it too, but isn't stalled. */
-export function watched(cursor: CursorDescription, nowMs: number): WatchedCursor {
-  return { ...cursor, stalledMs: Math.min(cursor.lagMs ?? 0, nowMs - Date.parse(cursor.movedAt)) };
-}
+type Reader = WatchedReader & Pick<CursorDescription, "lagMs">;
 
 /** Something that needs attention. */
 export interface Concern {
@@ -86,22 +72,19 @@ export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
 export function readerConcerns(reader: Reader, rate: number | null): Concern[] {
   const concern = cursorConcernOf(reader, rate ?? 0);
   if (concern === "deleted") return [{ tone: "bad", text: "Unread records deleted" }];
-  return concern === "behind" || isLate(reader) ? [{ tone: "warn", text: "Consumer behind" }] : [];
+  return concern === "behind" ? [{ tone: "warn", text: "Consumer behind" }] : [];
 }
 
-function isLate(reader: Reader): boolean {
-  return (reader.stalledMs ?? 0) >= lagWarnedMs || stuckConsumers(reader).length > 0;
-}
-
-/** The consumers that hold a group back. The group's oldest unread record is theirs. */
-export function stuckConsumers({ lag, stalledMs = 0, consumers = [] }: Reader): CursorConsumer[] {
-  const last = consumers.filter((one) => one.lag >= lag);
-  return stalledMs >= (last.length < consumers.length ? stuckWarnedMs : lagWarnedMs) ? last : [];
+/** The status of a cursor. One whose consumers have stopped is never just "OK". */
+export function cursorConcerns(cursor: CursorDescription, rate: number | null): Concern[] {
+  const concerns = readerConcerns(cursor, rate);
+  return isStopped(cursor) ? [...concerns, { tone: "plain", text: "Consumers stopped" }] : concerns;
 }
 
 /** Higher for what is more serious; 0 if nothing needs attention. */
 export function severityOf(concerns: readonly Concern[]): number {
-  return concerns.some(({ tone }) => tone === "bad") ? 2 : Math.min(1, concerns.length);
+  const severities = { good: 0, plain: 1, warn: 2, bad: 3 };
+  return Math.max(0, ...concerns.map(({ tone }) => severities[tone]));
 }
 
 /** The records per second of each topic. */
@@ -115,10 +98,10 @@ export function topicRates(logs: readonly RatedLog[]): ReadonlyMap<string, numbe
 /** Adds the age of its oldest unread record to each of Kafka's groups. Their cursors have it. */
 export function withLagMs<Group extends GroupSummary>(
   groups: readonly Group[],
-  cursors: readonly WatchedCursor[] = [],
+  cursors: readonly CursorDescription[] = [],
 ): (Group & Reader)[] {
   const late = grouped(
-    cursors.filter((one) => one.group !== undefined && one.lagMs !== undefined),
+    cursors.filter((one) => one.group !== undefined && (one.lagMs ?? one.stuckMs) !== undefined),
     ({ group = "" }) => group,
   );
   return groups.map((group) => {
@@ -127,10 +110,11 @@ export function withLagMs<Group extends GroupSummary>(
   });
 }
 
-function longestOf(readers: readonly Reader[]): { lagMs: number; stalledMs: number } {
+function longestOf(readers: readonly Reader[]): { lagMs: number; stuckMs?: number } {
+  const stuck = readers.flatMap(({ stuckMs }) => stuckMs ?? []);
   return {
     lagMs: Math.max(...readers.map(({ lagMs = 0 }) => lagMs)),
-    stalledMs: Math.max(...readers.map(({ stalledMs = 0 }) => stalledMs)),
+    ...(stuck.length > 0 && { stuckMs: Math.max(...stuck) }),
   };
 }
 
@@ -151,7 +135,7 @@ export const partialConcern: Concern = { tone: "warn", text: "Queue misses parti
 /** Joins the logs with their cursors and queues. A topic becomes one row. */
 export function logRows(
   logs: readonly RatedLog[],
-  cursors: readonly WatchedCursor[] | undefined,
+  cursors: readonly CursorDescription[] | undefined,
   queues: readonly QueueStatus[] | undefined,
 ): LogRow[] {
   const cursorsOf = grouped(cursors ?? [], ({ log }) => topicOf(log));
@@ -181,7 +165,7 @@ export function logRows(
 }
 
 /** The cursors that have one name in several partitions are one reader. */
-function slowestOf(cursors: readonly WatchedCursor[]): WatchedCursor | undefined {
+function slowestOf(cursors: readonly CursorDescription[]): CursorDescription | undefined {
   const readers = Array.from(grouped(cursors, ({ name }) => name).values(), (alike) => ({
     ...alike[0],
     lag: sumOf(alike, ({ lag }) => lag),
@@ -191,7 +175,7 @@ function slowestOf(cursors: readonly WatchedCursor[]): WatchedCursor | undefined
   return readers.sort(
     (one, other) =>
       other.deleted - one.deleted ||
-      Number(isLate(other)) - Number(isLate(one)) ||
+      Number(other.stuckMs !== undefined) - Number(one.stuckMs !== undefined) ||
       other.lag - one.lag,
   )[0];
 }

@@ -12,13 +12,12 @@ import { erasesKey } from "../../common/api/cleaning/removal.ts";
 import type { Erasure, ErasuresPage } from "../../common/api/cleaning/removal.ts";
 import { pathOf } from "./address.ts";
 import type { Parameters } from "./address.ts";
-import { watched } from "./concerns.ts";
-import type { RatedLog, WatchedCursor } from "./concerns.ts";
+import type { RatedLog } from "./concerns.ts";
 import { usePoll } from "./poll.ts";
 import type { Load, Polled, PollInterval, Round } from "./poll.ts";
 import { pageOf, recordOf } from "./record-text.ts";
 import type { RecordFilter, RecordPage, ShownRecord } from "./record-text.ts";
-import { Problem, serverNow } from "./requests.ts";
+import { Problem } from "./requests.ts";
 import { rateOf, sumOf, withPoint } from "./samples.ts";
 import type { Point } from "./samples.ts";
 
@@ -51,12 +50,10 @@ export function rated(listed: readonly LogDescription[], before?: RatedLogs): Ra
 }
 
 /** Polls the cursors of one log, or else of all. */
-export function useCursors(log?: string, interval?: PollInterval): Polled<WatchedCursor[]> {
+export function useCursors(log?: string, interval?: PollInterval): Polled<CursorDescription[]> {
   const path = log === undefined ? ["cursors"] : ["logs", log, "cursors"];
-  const load = async (round: Round): Promise<WatchedCursor[]> => {
-    const cursors = await round.list<CursorDescription>(path, { withLagMs: "true" });
-    return cursors.map((cursor) => watched(cursor, serverNow()));
-  };
+  const load = async (round: Round): Promise<CursorDescription[]> =>
+    round.list(path, { withLagMs: "true" });
   return usePoll(pathOf(path), load, interval);
 }
 

@@ -4,6 +4,7 @@
  */
 import type { VNode } from "preact";
 
+import { isStopped } from "../../common/api/concerns.ts";
 import type { GroupSummary } from "../../common/api/kafka/topics.ts";
 import type { CursorDescription } from "../../common/api/log-description.ts";
 import { Chip, Concerns, Heading, Lag, LoadStatus } from "../components/basics.tsx";
@@ -13,13 +14,13 @@ import type { Column } from "../components/table.tsx";
 import { Holders, holdersOf } from "../cursors/cursors.tsx";
 import { linkTo } from "../data/address.ts";
 import {
+  cursorConcerns,
   groupConcerns,
-  readerConcerns,
   severityOf,
   topicRates,
   withLagMs,
 } from "../data/concerns.ts";
-import type { Concern, RatedLog, WatchedCursor } from "../data/concerns.ts";
+import type { Concern, RatedLog } from "../data/concerns.ts";
 import { count, counted } from "../data/format.ts";
 import { useCursors } from "../data/logs.ts";
 import { usePoll } from "../data/poll.ts";
@@ -79,14 +80,15 @@ function groupRow(group: GroupSummary, rates: ReadonlyMap<string, number>): Row 
   };
 }
 
-function cursorRow(cursor: WatchedCursor, rate: number | null): Row {
+function cursorRow(cursor: CursorDescription, rate: number | null): Row {
   const { log } = cursor;
+  const unshared = isStopped(cursor) ? "Group or cursor" : "Cursor";
   return {
     ...cursor,
     id: `cursor ${cursor.id}`,
-    kind: cursor.consumers === undefined ? "Cursor" : "Shared cursor",
+    kind: cursor.consumers === undefined ? unshared : "Shared cursor",
     link: linkTo(["logs", log], { tab: "cursors" }),
-    concerns: readerConcerns(cursor, rate),
+    concerns: cursorConcerns(cursor, rate),
     consumers: <Holders {...cursor} />,
     reads: <a href={linkTo(["logs", log])}>{visible(log)}</a>,
     words: `${log} ${holdersOf(cursor)}`,

@@ -6,7 +6,7 @@ import type { VNode } from "preact";
 
 import type { LogDescription } from "../../common/api/log-description.ts";
 import { Card, LoadStatus, Step } from "../components/basics.tsx";
-import { Key, RecordCard } from "../components/record.tsx";
+import { Key, WithRecord } from "../components/record.tsx";
 import { Table } from "../components/table.tsx";
 import type { Column } from "../components/table.tsx";
 import { address, go, linkWith, pathOf } from "../data/address.ts";
@@ -42,10 +42,9 @@ export function Keys({ log }: OfLog): VNode {
   const { key = "", record = "" } = address.value.query;
   const chosen = offsetOf(record);
   return (
-    <div class={chosen === undefined ? "split" : "split open"}>
-      {chosen !== undefined && <RecordCard log={log} offset={chosen} />}
+    <WithRecord log={log} chosen={chosen}>
       {key === "" ? <KeyList log={log} chosen={chosen} /> : <History log={log} chosen={chosen} />}
-    </div>
+    </WithRecord>
   );
 }
 

@@ -8,7 +8,7 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import type { LogDescription } from "../../common/api/log-description.ts";
 import { atMost } from "../../common/api/record-count.ts";
 import { Card, Chip, fieldOf, LiveRegion, LoadStatus, Step, Time } from "../components/basics.tsx";
-import { Key, Preview, RecordCard } from "../components/record.tsx";
+import { Key, Preview, WithRecord } from "../components/record.tsx";
 import { Table } from "../components/table.tsx";
 import type { Column } from "../components/table.tsx";
 import { address, go, linkTo, linkWith } from "../data/address.ts";
@@ -62,8 +62,7 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
   );
   const newest = isFollowing ? page?.records.at(-1)?.offset : undefined;
   return (
-    <div class={chosen === undefined ? "split" : "split open"}>
-      {chosen !== undefined && <RecordCard log={log} offset={chosen} />}
+    <WithRecord log={log} chosen={chosen}>
       <Card id="records" title={isFollowing ? "Newest records" : "Records"} tools={tools}>
         <div class="toolbar">
           <Jump />
@@ -86,7 +85,7 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
         />
       </Card>
       <LiveRegion text={newest === undefined ? "" : `Newest offset: ${newest}.`} everyMs={20_000} />
-    </div>
+    </WithRecord>
   );
 }
 

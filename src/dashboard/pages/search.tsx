@@ -10,7 +10,7 @@ import { partitionOf } from "../../common/api/log-description.ts";
 import type { LogDescription } from "../../common/api/log-description.ts";
 import { withRound } from "../components/actions.tsx";
 import { Card, fieldOf, LiveRegion, Time } from "../components/basics.tsx";
-import { Key, Preview, RecordCard } from "../components/record.tsx";
+import { Key, Preview, WithRecord } from "../components/record.tsx";
 import { paged, Table } from "../components/table.tsx";
 import type { Column } from "../components/table.tsx";
 import { address, go, linkTo, linkWith, pathOf } from "../data/address.ts";
@@ -178,8 +178,7 @@ function Results(props: InLogs & { readonly criteria: Criteria }): VNode {
     </>
   );
   return (
-    <div class={chosen === undefined ? "split" : "split open"}>
-      {chosen !== undefined && log && <RecordCard log={log} offset={chosen} />}
+    <WithRecord log={log} chosen={chosen}>
       <Card id="matches" title="Matches" tools={tools}>
         <div class="card-body">
           <p id="progress">{said}</p>
@@ -210,7 +209,7 @@ function Results(props: InLogs & { readonly criteria: Criteria }): VNode {
         {foot}
       </Card>
       <LiveRegion text={said} everyMs={5000} />
-    </div>
+    </WithRecord>
   );
 }
 

@@ -3,10 +3,10 @@
  * If the answer is lost, the user can send the form again, and the job is still added only once.
  */
 import type { VNode } from "preact";
-import { useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 
 import type { LogDescription } from "../../common/api/log-description.ts";
-import { Action } from "../components/actions.tsx";
+import { Action, withdraw } from "../components/actions.tsx";
 import { wrongInput } from "../components/setting-fields.tsx";
 import { go, linkTo } from "../data/address.ts";
 import { count } from "../data/format.ts";
@@ -27,6 +27,11 @@ export function AddJob(
   const { queue, log, original } = props;
   const attempt = useRef<Attempt | undefined>(undefined);
   const draft = original ? copyOf(original) : { form: "JSON" };
+  const subject = original && `job ${log.id}/${original.offset}`;
+  useEffect(() => {
+    if (subject === undefined || original?.isRemoved !== true) return;
+    withdraw(subject, "The form was closed, because the job's record has been removed.");
+  }, [subject, original?.isRemoved]);
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const sent = bodyOf(form);
     if (typeof sent !== "string") throw wrongInput(sent.fault);
@@ -46,7 +51,7 @@ export function AddJob(
   const title = original ? `Add a copy of job ${count(original.offset)}` : "Add a job";
   return (
     <Action
-      form={{ title, body, verb: "Add", submit }}
+      form={{ title, body, verb: "Add", submit, subject }}
       refusal={props.refusal ?? (draft ? undefined : unfit)}
       isPrimary={!original}
     >

@@ -157,7 +157,7 @@ function State(props: { readonly queue: QueueStatus; readonly job: JobStatus }):
   if (worker !== undefined) facts.push(["Worker", visible(worker)]);
   if (priority !== undefined) facts.push(["Priority", priority]);
   if (progress !== undefined)
-    facts.push(["Progress", <code>{visible(JSON.stringify(progress))}</code>]);
+    facts.push(["Progress", <code class="json">{visible(JSON.stringify(progress))}</code>]);
   if (error !== null) facts.push(["Last error", <LastError text={error} />]);
   return (
     <Card id="state" title="State">

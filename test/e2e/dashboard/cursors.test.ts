@@ -20,24 +20,41 @@ test("a cursor is found in the list of all, moved to a time, and deleted", async
   expect(await page.getByRole("searchbox").count()).toBe(1);
   await stage.press(stage.link("billing"));
 
-  for (const [timeMs, offset] of [
-    [secondMs, 2],
-    [secondMs + 86_400_000, 3],
-    [secondMs - 86_400_000, 0],
+  for (const [timeMs, offset, place, said] of [
+    [secondMs, 2, "#result", /billing is at offset 2 now\. It was at 0\./],
+    [secondMs - 86_400_000, 0, "#result", /billing is at offset 0 now\. It was at 2\./],
+    [secondMs + 86_400_000, 0, "dialog [role=alert]", /in the future.*Nothing was changed/],
   ] as const) {
     const local = new Date(timeMs - new Date(timeMs).getTimezoneOffset() * 60_000).toISOString();
     await stage.press(stage.button("Reset billing"));
+    expect(await stage.shows("dialog", /It is at offset/)).not.toContain("Kafka");
     await page.getByLabel(/after a time/).fill(local.slice(0, 19).replace(/:00$/, ""));
     await stage.expectFit(320);
     await page.locator("dialog [type=submit]").press("Enter");
-    await stage.shows("#result", new RegExp(`billing is at offset ${offset} now`));
+    await stage.shows(place, said);
     expect(await stage.send("GET", "logs/orders/cursors/billing")).toMatchObject({ offset });
   }
+  await stage.press(stage.button("Cancel"));
 
   await stage.agree("Delete billing");
   await stage.shows("#result", /^Deleted the cursor billing\./);
   expect((await stage.send("GET", "logs/orders/cursors")).cursors).toEqual([]);
+  await stage.shows(".card:focus", /This log has no cursors/);
   stage.expectQuiet();
+});
+
+test("a Kafka group isn't reset to a future time, and a reset shows the old offsets", async () => {
+  await stage.makeLog("clicks", ["a", "b"]);
+  await stage.send("POST", "groups/stats/reset", { topic: "clicks", to: "earliest" });
+  await stage.open("groups/stats");
+  await stage.press(stage.button("Reset in clicks"));
+  await stage.page.locator("[name=to]").selectOption("time");
+  await stage.page.getByLabel(/^Time \(/).fill("2999-01-01T00:00");
+  await stage.press(stage.button("Reset"));
+  await stage.shows("dialog [role=alert]", /a future time.*Nothing was changed/);
+  await stage.page.locator("[name=to]").selectOption("latest");
+  await stage.press(stage.button("Reset"));
+  await stage.shows("#result", /Partition 0 is at offset 2\. It was at 0\./);
 });
 
 test.each([

@@ -683,7 +683,8 @@ describe("during a failure", () => {
       await stage.shows("#members", /As only n\d[^]*unreachable[^]*unknown/);
       await stage.visit("?search=alone");
       await stage.shows("tbody", /^alone/);
-      await stage.shows("main", /Can't show the queues/);
+      await stage.shows("#tray", /^No (leader|quorum).*Can't show the queues/);
+      expect(await stage.texts("main .notice")).toHaveLength(1);
       await stage.visit("logs/alone?append=1&record=0");
       await stage.shows("#record pre", /^still there$/);
       await stage.append("refused");

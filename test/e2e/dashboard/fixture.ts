@@ -248,7 +248,7 @@ export class DashboardFixture {
     await this.press(this.button("Reset billing"));
     await this.page.getByLabel("New offset").fill("1");
     await this.page.keyboard.press("Enter");
-    await this.shows("#result", /billing is at offset 1 now/);
+    await this.shows("#result", /billing is at offset 1 now\. It was at 4\./);
     await this.shows("tbody tr", /^billing\s+OK\s+1\s+7\s/);
 
     await this.visit(`logs/${log}?append=1`);

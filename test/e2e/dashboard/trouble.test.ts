@@ -18,34 +18,36 @@ async function rewrite(path: RegExp, field: string, change: object): Promise<voi
   onTestFinished(async () => stage.page.unrouteAll({ behavior: "ignoreErrors" }));
 }
 
-test("the consumer that holds its group back is marked, and so is its log", async () => {
+test("every consumer that the node finds stuck is marked, and so is its log", async () => {
   await stage.makeLog("trips", ["a", "b"]);
   await stage.send("PUT", "logs/trips/cursors/mileage", { offset: 0 });
   const consumers = [
     { holder: "lively", shardCount: 128, lag: 0 },
-    { holder: "frozen", shardCount: 128, lag: 2 },
+    { holder: "frozen", shardCount: 64, lag: 2, stuckMs: 70_000 },
+    { holder: "hanging", shardCount: 64, lag: 1, stuckMs: 60_000 },
   ];
-  await rewrite(/cursors\?withLagMs=true/, "cursors", {
-    consumers,
-    lagMs: 20_000,
-    movedAt: new Date(0),
-  });
+  await rewrite(/cursors\?withLagMs=true/, "cursors", { consumers, stuckMs: 70_000 });
   await stage.open("logs/trips?tab=cursors");
-  await stage.shows("tbody", /Consumer behind[^]*lively\s+128 shards[^]*frozen\s+stuck/);
+  await stage.shows(
+    "tbody",
+    /Consumer behind[^]*lively\s+128 shards[^]*frozen\s+stuck[^]*hanging\s+stuck/,
+  );
   expect(await stage.button("Delete mileage").getAttribute("aria-disabled")).toBe("true");
   await stage.expectFit(320, 900, 1100);
   await stage.visit("");
   await stage.shows("tbody", /^trips\s+Consumer behind/);
 });
 
-test("a cursor that has just moved is OK, however old its records are", async () => {
+test("a group whose consumers have all stopped isn't OK", async () => {
   await stage.makeLog("archive", ["a"]);
-  await stage.send("PUT", "logs/archive/cursors/fresh", { offset: 0 });
-  // It stays fresh on a slow machine.
-  const movedAt = new Date(Date.now() + 600_000);
-  await rewrite(/cursors\?withLagMs=true/, "cursors", { lagMs: 86_400_000, movedAt });
-  await stage.open("logs/archive?tab=cursors");
-  await stage.shows("tbody", /^fresh\s+OK/);
+  const path = "logs/archive/cursors/indexers";
+  await stage.send("PUT", path, { offset: 0 });
+  for (const action of ["take", "leave"])
+    await stage.send("POST", `${path}/share`, { action, consumer: "pod-1" });
+  await stage.open("groups?search=indexers");
+  await stage.shows("tbody", /^indexers\s+Group or cursor\s+Consumers stopped/);
+  await stage.visit("logs/archive?tab=cursors");
+  await stage.shows("tbody", /^indexers\s+Consumers stopped/);
 });
 
 test("the progress of a member that hasn't answered the leader is unknown", async () => {
