@@ -28,12 +28,13 @@ export function configureGc(percent = growthPercent.most): void {
 
 /**
  * Makes V8 compile code sooner, and keep it. Much of a node's code runs only once for each entry,
- * so on a quiet cluster it would stay in the interpreter for long. A busy node does the same work
- * earlier, in other threads. `--always-sparkplug` gains little more, and takes 20 MB.
+ * so on a quiet cluster it would stay unoptimized for long. A busy node does the same work
+ * earlier, in other threads. `--always-sparkplug` gains little more, and takes 20 MB. A much lower
+ * count for Maglev slows down a failover, because the new leader then compiles too much at once.
  */
 export function compileEarly(): void {
-  setFlagsFromString("--invocation-count-for-maglev=20 --minimum-invocations-after-ic-update=50");
-  setFlagsFromString("--invocation-count-for-turbofan=1000 --no-flush-bytecode");
+  setFlagsFromString("--invocation-count-for-maglev=100 --invocation-count-for-turbofan=1000");
+  setFlagsFromString("--no-flush-bytecode");
 }
 
 const keptTicks: object[] = [];
