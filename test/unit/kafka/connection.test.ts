@@ -345,7 +345,7 @@ test("an unknown caller reaches no handler, sends nothing large, and has ten sec
   const { connect, started, causes, pass } = world();
   const access = new Access(accessContent);
   await connect(access).send(requestOf(1));
-  await connect(access).send(requestOf(1, 13_000).subarray(0, 6));
+  await connect(access).send(requestOf(1, 21_000).subarray(0, 6));
   const silent = connect(access);
   await pass(10_001);
   expect([started, silent.destroyed]).toEqual([[], true]);
