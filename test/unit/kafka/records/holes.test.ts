@@ -173,7 +173,8 @@ test("a group that is reset to a time starts at a record, and its lag counts off
   expect(await resetTo(0)).toMatchObject([{ offset: 2, lag: 3 }]);
   expect(await resetTo("earliest")).toMatchObject([{ offset: 0, lag: 5 }]);
   await erase("x");
-  expect(await resetTo(2 ** 50)).toMatchObject([{ offset: 6, lag: 0 }]);
+  const afterAllMs = Math.ceil(node.core.replica.nowMs()) + 1;
+  expect(await resetTo(afterAllMs)).toMatchObject([{ offset: 6, lag: 0 }]);
   expect(await resetTo("latest")).toMatchObject([{ offset: 6, lag: 0 }]);
 });
 
