@@ -33,7 +33,7 @@ test("the README has both ratios against BullMQ", () => {
   const rateOf = (name: string): number => Number(rowOf("queue", name)[2]?.replace(/\s/g, ""));
   const ratio = rateOf("proglog") / rateOf("BullMQ");
   expect(readme).toContain(`${ratio.toFixed(1)} times as many empty jobs`);
-  expect(readme).toContain(`only ${rowOf("200 clients", "jobs")[4]?.split(" ")[0]} times`);
+  expect(readme).toContain(`workers reach ${rowOf("200 clients", "jobs")[4]?.split(" ")[0]} times`);
 });
 
 test("the README has the figures for cloud disks", () => {
