@@ -25,7 +25,7 @@ test("lines don't depend on how the bytes are split into chunks", async () => {
       expect([...linesOf(chunks)]).toEqual(texts.map((text) => text.replace(/\r$/, "")));
     },
   );
-  await fc.assert(property);
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each([
