@@ -8,7 +8,7 @@
 # and remove nodes, how to stop and start the cluster, and how to use TLS.
 x-proglog:
   &proglog # With the version in the name, Compose builds a new release even without --build.
-  image: proglog:0.13.0
+  image: proglog:0.14.0
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -240,8 +240,8 @@ describe.each(Object.keys(valueSets))("rendered with %s", (name) => {
       expect(metadata.labels).toMatchObject({
         "app.kubernetes.io/instance": "log",
         "app.kubernetes.io/managed-by": "Helm",
-        "app.kubernetes.io/version": "0.13.0",
-        "helm.sh/chart": "proglog-0.13.0",
+        "app.kubernetes.io/version": "0.14.0",
+        "helm.sh/chart": "proglog-0.14.0",
       });
     }
   });
