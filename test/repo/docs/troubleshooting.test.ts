@@ -45,6 +45,7 @@ test("the page names no alert that doesn't exist", () => {
 
 /** Users still run the alert rules, charts and nodes that have these links. Never remove one. */
 const releasedLinks = [
+  "docs/guide/production.md#rename-a-queue",
   "docs/operate/damage.md#an-entry-stops-every-node",
   "docs/operate/damage.md#members-differ",
   "docs/operate/damage.md#the-cluster-has-lost-entries",
