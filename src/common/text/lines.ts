@@ -34,9 +34,13 @@ export class LineSplitter {
    * Yields the lines that end in this chunk. Take them all before you pass the next chunk.
    *
    * @throws ProglogError `record-too-large` on reaching a line over `bytesMax`. `invalid-request`
-   *   if the only line ends are CRs, because the whole input would become one line.
+   *   if the only line ends are CRs, because the whole input would become one line, unless it
+   *   `mayBeOneLine`.
    */
-  *split(chunk: Buffer, { isLast = false } = {}): Generator<Buffer, void, undefined> {
+  *split(
+    chunk: Buffer,
+    { isLast = false, mayBeOneLine = false } = {},
+  ): Generator<Buffer, void, undefined> {
     let at = 0;
     for (let end; (end = chunk.indexOf(lineFeed, at)) >= 0; at = end + 1) {
       const line = this.#finish(chunk.subarray(at, end));
@@ -45,7 +49,7 @@ export class LineSplitter {
     if (at < chunk.length) this.#head.push(this.#measure(chunk.subarray(at)));
     if (!isLast || this.#head.length === 0) return;
     const line = this.#finish(Buffer.alloc(0));
-    if (this.number === 1 && line.subarray(0, -1).includes(carriageReturn)) {
+    if (this.number === 1 && !mayBeOneLine && line.subarray(0, -1).includes(carriageReturn)) {
       const detail = "The input has no line feed. End its lines with LF or CRLF, not CR.";
       throw new ProglogError("invalid-request", detail);
     }

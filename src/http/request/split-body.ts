@@ -30,11 +30,12 @@ export interface BodyFormat {
 const splitCountMax = 100_000;
 /** The work between two yields, in the units of `WorkBudget`. */
 const stepWork = 100;
-const [openBracket, openBrace] = [0x5b, 0x7b];
+const [carriageReturn, openBracket, openBrace] = [0x0d, 0x5b, 0x7b];
+const tableType = /^text\/(?:csv|tab-separated-values)\b/i;
 
 /** @throws ProglogError `invalid-request`, `record-too-large`, `unsupported-media-type`. */
 export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordContent[]> {
-  const { mode, contentType = "", recordBytesMax } = format;
+  const { mode, contentType = "" } = format;
   if (mode === "raw") {
     const mayBeJson = isJsonType(contentType) && isUtf8(bytes);
     return [{ value: bytes, json: mayBeJson && Buffer.isBuffer(yield* scanJson(bytes)) }];
@@ -55,15 +56,19 @@ export function* splitBody(bytes: Buffer, format: BodyFormat): Steps<RecordConte
     throw invalid(`The body is compressed with ${compression}. ${remedy}`);
   }
   if (isUtf16(bytes)) throw invalid("The body is UTF-16. Save or send it as UTF-8.");
-  return yield* mode === "lines" ? lineContents(bytes, recordBytesMax) : splitArray(bytes);
+  return yield* mode === "lines" ? lineContents(bytes, format) : splitArray(bytes);
 }
 
-function* lineContents(bytes: Buffer, recordBytesMax: number): Steps<RecordContent[]> {
+function* lineContents(bytes: Buffer, format: BodyFormat): Steps<RecordContent[]> {
+  const { contentType = "", recordBytesMax } = format;
+  // A shipper's single event has no line feed either, and may contain a CR. After a refusal, the
+  // shipper would drop it or repeat it forever.
+  const mayBeOneLine = bytes.at(-1) !== carriageReturn && !tableType.test(contentType);
   const lines = new LineSplitter();
   const contents: RecordContent[] = [];
   const isAllText = isUtf8(bytes);
   let work = 0;
-  for (const line of lines.split(bytes, { isLast: true })) {
+  for (const line of lines.split(bytes, { isLast: true, mayBeOneLine })) {
     work += (16 + line.length) / 256;
     if (work >= stepWork) {
       yield work;

@@ -104,12 +104,14 @@ test.each(["lines", "array"] as const)("%s refuses UTF-16 by name", (mode) => {
 });
 
 test("lines refuses CR line ends, but a line may contain a CR", () => {
-  for (const body of ["a\rb\r", "a\rb"]) expect(() => split("lines", body)).toThrow("not CR");
+  expect(() => split("lines", "a\rb\r")).toThrow("not CR");
+  for (const type of ["text/csv; charset=utf-8", "text/tab-separated-values"])
+    expect(() => split("lines", "a\rb", type)).toThrow("not CR");
   expect(split("lines", "a\rb\n").map(({ value }) => String(value))).toEqual(["a\rb"]);
 });
 
-test("lines takes a single event that ends with a CR", () => {
-  expect(split("lines", "from Windows\r")).toHaveLength(1);
+test.each(["from Windows\r", "10 %\r20 %"])("lines takes the single event %j", (event) => {
+  expect(split("lines", event)).toHaveLength(1);
 });
 
 test.each(["lines", "array"] as const)("%s refuses a compressed body by name", (mode) => {
@@ -136,7 +138,7 @@ test.each([
 
 test.each([
   ['{"n":1}{"n":2}', "--data-binary"],
-  ['{"n":1} {"n":2}\t{"n":3}', "--data-binary"],
+  ['{"n":1} {"n":2}\r{"n":3}', "--data-binary"],
   ['{\n  "n": 1\n}\n', "body=array"],
   ['\ufeff[\r\n  {"n": "é"},\r\n  {"n": 2}\r\n]', "body=array"],
   ['{\n  "n": 1\n}\n{\n  "n": 2\n}\n', "body=array"],
