@@ -36,7 +36,9 @@ const nonJsonPattern = /^(?:NaN|-?Infinity|undefined|None|[-\d.]*\s[-\d.\s]*)$/;
 /** Spaces that come with text from web pages and chats. YAML treats them as letters. */
 export const oddSpace = /[\u00a0\u2000-\u200b\u202f\u2060\u3000\ufeff]/;
 /** An odd space that was meant to indent or separate. Between words, it's part of the text. */
-const misplacedSpace = new RegExp(`${oddSpace.source}(?:(?<=(?:^ *-?|:).)|(?= *(?:#|$)))`, "m");
+const outerSpace = new RegExp(`${oddSpace.source}(?:(?<=^ *-?.)|(?= *(?:#|$)))`, "m");
+/** After a colon, it's text only in a value that follows its key in the same line. */
+const misplacedSpace = new RegExp(`${outerSpace.source}|(?<=:)${oddSpace.source}`, "m");
 
 /** Also works on a document with errors, which such a space often causes in another line. */
 export function refuseOddSpaces(text: string, document: Document, refuse: Refuse): void {
@@ -44,7 +46,8 @@ export function refuseOddSpaces(text: string, document: Document, refuse: Refuse
   visit(document, {
     Scalar(_key, { type, range }) {
       if (type !== "PLAIN" || !range) return;
-      const at = text.slice(range[0], range[1]).search(misplacedSpace);
+      const pattern = text.endsWith(": ", range[0]) ? outerSpace : misplacedSpace;
+      const at = text.slice(range[0], range[1]).search(pattern);
       const remedy = "Retype it as a plain space, or put the value in quotes.";
       if (at >= 0) refuse(range[0] + at, "a no-break or invisible space", remedy);
     },

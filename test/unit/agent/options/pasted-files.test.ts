@@ -12,6 +12,7 @@ function parse(text: string): unknown {
 test.each([
   ["a:\n__b: 1\n", "line 2, column 1"],
   ["a:_1\nb: 2\n", "line 1, column 3"],
+  ["a:\n  b:_1\n", "line 2, column 5"],
   ["a: _1\n", "line 1, column 4"],
   ["a: 1_\n", "line 1, column 5"],
   ["a: 1_# one\n", "line 1, column 5"],
@@ -37,5 +38,12 @@ test("values and comments may contain both", () => {
     a: "10\u00a0km",
     b: "\u00a0",
     c: "```\n\u00a0x\n",
+  });
+});
+
+test("a value may have such a space after a colon, as in French and Japanese", () => {
+  expect(parse("a: Total_:_10\nb: 注意:\u3000雨\n")).toEqual({
+    a: "Total\u00a0:\u00a010",
+    b: "注意:\u3000雨",
   });
 });
