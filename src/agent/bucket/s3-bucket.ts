@@ -24,6 +24,7 @@ import { unlessAborted, withTimeout } from "../../common/abort.ts";
 import { assert } from "../../common/assert.ts";
 import type { Clock } from "../../common/clock.ts";
 import type { Lane } from "../../common/work-budget.ts";
+import { bucketLimits } from "../../service/bucket/limits.ts";
 import { BucketError, KeptObjects, removeCountMax } from "../../storage/bucket/bucket.ts";
 import type {
   Bucket,
@@ -63,8 +64,11 @@ export interface S3BucketParts {
 const pool = { keepAlive: true, maxSockets: Infinity, maxFreeSockets: 64, timeout: 10_000 };
 /** The library's own requests for credentials have no signal, and all calls wait for them. */
 const silenceMsMax = 120_000;
-/** A call waits this long for credentials. Its caller's own timeout would blame the store. */
-const credentialsMsMax = 10_000;
+/**
+ * A call waits this long for credentials, which may need a person's approval. A second later, its
+ * caller's own timeout would blame the store.
+ */
+const credentialsMsMax = bucketLimits.requestMs - 1000;
 /** Without DeleteObjects, this many objects are deleted at once. */
 const singleDeletesMax = 32;
 

@@ -15,6 +15,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { openBucket } from "../../../../src/agent/bucket/open-bucket.ts";
 import { systemClock } from "../../../../src/common/system.ts";
+import { bucketLimits } from "../../../../src/service/bucket/limits.ts";
 import { freePort } from "../../../support/cluster/ports.ts";
 import { TestAuthority } from "../../../support/security/certificates.ts";
 import { errorXml, mockStore, reply } from "./mock-store.ts";
@@ -126,11 +127,11 @@ test("a failure to renew a role's credentials is named, and ends when STS is bac
   expect(await get()).toBe("object");
 });
 
-test("an STS that hangs is named", async () => {
+test("an STS that hangs is named just before the caller would give up", async () => {
   const timers = vi.spyOn(systemClock, "setTimer");
   onTestFinished(() => timers.mockRestore());
   const { endpoint } = await mockStore(() =>
-    timers.mock.calls.findLast(([delayMs]) => delayMs === 10_000)?.[1](),
+    timers.mock.calls.findLast(([delayMs]) => delayMs === bucketLimits.requestMs - 1000)?.[1](),
   );
   useRole(endpoint);
   expect(await read(endpoint)).toMatch(/ETIMEDOUT.*reach STS/);
