@@ -4,6 +4,7 @@
  */
 import type { CursorDescription } from "../../common/api/log-description.ts";
 import type { Replica } from "../../replica/replica.ts";
+import { isAtOldest } from "../../state-machine/cursors/shares.ts";
 import type { CursorRow, ShareRow } from "../../storage/checkpoint/rows.ts";
 import type { RecordAges } from "./record-ages.ts";
 import { sharePositionOf } from "./shares.ts";
@@ -33,14 +34,17 @@ export async function stuckReaders(
   const idleMsOf = ({ row, share }: Position): number => nowMs - (share ?? row).movedMs;
   const idle = rows
     .flatMap((row) => positionsOf(replica, row))
-    .filter((one) => one.lag > 0 && idleMsOf(one) >= stuckMsMin);
+    .filter((one) => one.lag > 0 && idleMsOf(one) >= stuckMsMin)
+    // There may not be time to read all ages, and idle cursors matter less than consumers.
+    .sort((one, other) => Number(one.share === undefined) - Number(other.share === undefined));
   const waits = await ages.of(idle.map(({ row, offset }) => ({ log: row.log, offset })));
   return idle.flatMap((one, nth) => {
     const { row, share, offset } = one;
     if (!replica.logs.has(row.log)) return [];
     // Retention limits the age of a consumer's next record, if it keeps deleting that record.
-    const isAtStart = offset > 0 && offset <= replica.logs.boundsOf(row.log).startOffset;
-    const waitedMs = share !== undefined && isAtStart ? Infinity : (waits[nth] ?? 0);
+    const { startOffset } = replica.logs.boundsOf(row.log);
+    const isOvertaken = offset > 0 && (offset < startOffset || isAtOldest(row));
+    const waitedMs = share !== undefined && isOvertaken ? Infinity : (waits[nth] ?? 0);
     const stuckMs = Math.round(Math.min(idleMsOf(one), waitedMs));
     return stuckMs < stuckMsMin ? [] : { ...one, stuckMs };
   });

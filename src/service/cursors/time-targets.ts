@@ -7,7 +7,7 @@ import { parseTimestamp } from "../../common/api/time-text.ts";
 import type { CursorRow } from "../../storage/checkpoint/rows.ts";
 import type { LogService } from "../api.ts";
 import { committerOf } from "../kafka/group-names.ts";
-import { offsetAtPastTime } from "../records/past-time.ts";
+import { cursorSkewMs, offsetAtPastTime } from "../records/past-time.ts";
 
 /**
  * The offset to store for the first record at or after a time.
@@ -26,7 +26,7 @@ export async function cursorOffsetAt(
   const future = (text: string): string =>
     `A cursor can't be moved to ${text}, which is in the future. ` +
     'To skip all records, use "latest" or the end offset.';
-  const offset = await offsetAtPastTime(records, timeMs, { nowMs, future });
+  const offset = await offsetAtPastTime(records, timeMs, { nowMs, future, skewMs: cursorSkewMs });
   // Offset 0 stands for the oldest record as retention moves on, except in Kafka's groups.
   const isKafka = known !== undefined && committerOf(known) !== undefined;
   return isKafka || offset > records.bounds().startOffset ? offset : 0;

@@ -36,6 +36,20 @@ test("setCursor takes what from takes", async () => {
   await expect(log.setCursor("trips", undefined as never)).rejects.toThrow("must be an offset");
 });
 
+test("setCursor takes the present of a clock that is ahead, and any record's timestamp", async () => {
+  const { cluster, log, produce } = await groupWorld();
+  const node = present(cluster.nodes[0], "there is a node");
+  await produce(10);
+  expect((await log.setCursor("trips", new Date(cluster.clock.wallNow() + 5000))).offset).toBe(10);
+  node.skewClock({ stepMs: 3_600_000 });
+  await cluster.skip(70_000);
+  const { timestampMs } = await produce(5);
+  node.skewClock({ stepMs: 0 });
+  await cluster.skip(70_000);
+  expect((await log.setCursor("other", new Date(timestampMs))).offset).toBe(10);
+  await expect(log.setCursor("other", new Date(timestampMs + 1))).rejects.toThrow("future");
+});
+
 test("setCursor moves a claimed cursor, and names its holder", async () => {
   const { cluster, log, join } = await groupWorld();
   join({ ...plain, exclusive: true, holder: "worker-7" });
@@ -187,6 +201,17 @@ test("explain names a consumer that hangs in its first batch on a log that expir
   await traffic(65);
   const { findings } = await admin.cluster.explain();
   expect(findings.map(({ code }) => code)).toContain("consumer-stuck");
+});
+
+test("a consumer isn't stuck at the first record after retention has emptied its log", async () => {
+  const { cluster, log, produce, join, hang } = await expiring();
+  const member = join();
+  await produce(3);
+  await cluster.skip(120_000);
+  hang(member);
+  await produce(1);
+  const [cursor] = await log.cursors({ withLagMs: true });
+  expect([cursor?.offset, cursor?.lag, cursor?.stuckMs]).toEqual([3, 1, undefined]);
 });
 
 test.each([0, 20])(

@@ -261,6 +261,22 @@ test("explain names a consumer that hangs, but not one on a quiet log", async ()
   expect(details).toEqual([expect.stringContaining('the consumer "hangs" of positions/trips.')]);
 });
 
+test("explain names a consumer that hangs, even without the time to check all cursors", async () => {
+  const { cluster, admin, log, produce, join, hang } = await groupWorld();
+  await produce(5);
+  for (const offset of range(0, 5)) await log.setCursor(`idle-${offset}`, offset);
+  hang(join({ start: "latest" }));
+  await cluster.advance(500);
+  await produce(1);
+  await cluster.skip(70_000);
+  const { replica, logs } = present(cluster.leader()?.life, "there is a leader").core;
+  const records = replica.logs.at(present(logs.idOf("positions"), "the log exists"));
+  const read = records.read.bind(records);
+  records.read = async (...given) => cluster.clock.sleep(100).then(async () => read(...given));
+  const { findings } = await admin.cluster.explain();
+  expect(findings.map(({ code }) => code)).toContain("consumer-stuck");
+});
+
 test("the list of cursors marks every consumer that hangs, and a group that has stopped", async () => {
   const { cluster, admin, log, produce, join, hang } = await groupWorld();
   const members = ["first", "second", "works"].map((holder) => join({ holder }));

@@ -40,6 +40,20 @@ async function list(world: ColdWorld, request: Partial<ListRequest>) {
     .list({ ...all, ...request });
 }
 
+test("a cursor's move to a time ends with its call, if it waits for the bucket", async () => {
+  const world = await startCold();
+  await world.fill(20, "x");
+  await world.restart();
+  const log = world.cluster.client().log("users");
+  const limits = { reset: true, timeoutMs: 2000 };
+  const resume = world.hang();
+  await expect(log.setCursor("c", new Date(0), limits)).rejects.toThrow("didn't answer");
+  expect(await log.setCursor("c", 16, limits)).toMatchObject({ offset: 16 });
+  resume();
+  await world.cluster.advance(60_000);
+  expect(await log.cursor("c")).toMatchObject({ offset: 16 });
+});
+
 describe("an index by key", () => {
   const ofB = [1, 5, 9, 13, 17, 21, 25, 29];
 

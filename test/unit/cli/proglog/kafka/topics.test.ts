@@ -154,6 +154,10 @@ test("a reset goes to a time or to either end in one entry, and creates missing 
   const beyond = { name: "g", log: "clicks", to: Number.MAX_SAFE_INTEGER };
   await expect(done(leader().call("resetGroup", beyond, anybody))).rejects.toThrow("a future time");
   expect(await offsetsOf("g")).toEqual([60, 60, 60]);
+  // The caller's clock may be ahead.
+  await reset(new Date(cluster.clock.wallNow() + 5000).toISOString());
+  expect(await offsetsOf("g")).toEqual([65, 65, 65]);
+  await reset("earliest");
   await reset("latest");
   expect(await offsetsOf("g")).toEqual([65, 65, 65]);
   await reset("1960-01-01");
