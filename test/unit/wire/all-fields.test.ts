@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { operationNames } from "../../../src/common/api/operations.ts";
 import { bindings } from "../../../src/wire/bindings.ts";
 import type { Binding } from "../../../src/wire/bindings.ts";
+import { cursorChangeToWire } from "../../../src/wire/cursors/cursors.ts";
 import { fullValues } from "./full-values.ts";
 
 const special: readonly (readonly [RegExp, readonly unknown[]])[] = [
@@ -45,6 +46,12 @@ test.each(operationNames)("%s keeps every field of its request and its answer", 
     expectSame(binding.decodeRequest(binding.encodeRequest(request))(true), request);
   for (const answer of valuesOf(name, "answer"))
     expectSame(binding.decodeAnswer(binding.encodeAnswer(answer))(), answer);
+});
+
+test("a node that drops the time of a cursor's move gets an offset beyond every log", () => {
+  const put = { type: "put", log: "a", name: "c", offset: "2027-01-01T00:00:00Z" } as const;
+  const offset = BigInt(Number.MAX_SAFE_INTEGER);
+  expect(cursorChangeToWire(put).change?.value).toMatchObject({ offset });
 });
 
 test("the values have their optional fields", () => {

@@ -235,13 +235,15 @@ test.each([0, 20])(
 );
 
 test("a start before the oldest record stays at the oldest record", async () => {
-  const { cluster, join, traffic, cursor } = await expiring();
+  const { cluster, log, join, traffic, cursor } = await expiring();
   await traffic(20);
   const member = join({ ...plain, start: new Date(0), finish: () => undefined });
+  await log.setCursor("set", new Date(0));
   await cluster.advance(500);
   member.leave();
   await traffic(20);
   expect(await cursor()).not.toHaveProperty("deleted");
+  expect(await log.cursor("set")).not.toHaveProperty("deleted");
 });
 
 test("a consumer's commit doesn't undo a rewind to the oldest record", async () => {

@@ -293,6 +293,8 @@ test("the list of cursors marks every consumer that hangs, and a group that has 
   await cluster.advance(61_000);
   const stuck = (await listed())?.consumers?.filter(({ stuckMs }) => stuckMs !== undefined);
   expect(stuck?.map(({ holder }) => holder).sort()).toEqual(["first", "second"]);
+  const longestMs = Math.max(...(stuck ?? []).map(({ stuckMs = 0 }) => stuckMs));
+  expect((await listed())?.stuckMs).toBeGreaterThanOrEqual(longestMs);
   expect(await codes()).not.toContain("reader-behind");
 
   for (const thaw of thaws) thaw();

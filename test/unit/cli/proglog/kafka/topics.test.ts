@@ -188,6 +188,20 @@ test("a cursor's move says where it was, and the node refuses a future time", as
   expect(await offsetsOf("g")).toEqual([null, 0, null]);
 });
 
+test("a group's cursor that moves to an early time gets the log's real start", async () => {
+  await commit("g", ["clicks~1"], 30);
+  await done(leader().topics.trim(leader().topics.logOf("clicks", 1) ?? 0, 20));
+  await run("cursors", "set", "g", "1960-01-01", "--reset", "--log=clicks~1");
+  expect(await offsetsOf("g")).toEqual([null, 20, null]);
+});
+
+test("explain names a group that is stuck in one partition", async () => {
+  await commit("g", partitions.slice(0, 1), 59);
+  await commit("g", partitions.slice(1), 60);
+  await cluster.skip(61_000);
+  expect(await findings()).toEqual([expect.stringMatching(/^reader-behind: .* the group "g"/)]);
+});
+
 test("a reset changes nothing while a reader has claimed one of the cursors", async () => {
   await commit("g");
   const claim = { type: "claim", log: "clicks~2", name: "g", holder: "me" } as const;
