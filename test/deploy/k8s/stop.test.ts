@@ -36,6 +36,8 @@ interface Situation {
   readonly refusalCount?: number;
   readonly quorum?: boolean;
   readonly waitSeconds?: number;
+  readonly pauseSeconds?: number;
+  readonly onLook?: () => void;
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -46,6 +48,7 @@ async function stop(situation: Situation): Promise<{ code: number | null; lookCo
   const server = createServer(({ url, headers }, response) => {
     const view = views[lookCount] ?? views.at(-1) ?? [];
     lookCount += 1;
+    situation.onLook?.();
     const members = view.map((kind, id) => ({ id, ...kinds[kind] }));
     const isAllowed = headers.authorization === "Bearer read" && lookCount > refusalCount;
     response.statusCode = url === "/cluster" && isAllowed ? 200 : 401;
@@ -59,7 +62,13 @@ async function stop(situation: Situation): Promise<{ code: number | null; lookCo
     STATUS_TOKEN: "read\n",
     ...env,
   };
-  const words = ["--import", resolver, program, String(waitSeconds), "0"];
+  const words = [
+    "--import",
+    resolver,
+    program,
+    String(waitSeconds),
+    String(situation.pauseSeconds ?? 0),
+  ];
   const { code } = await run(process.execPath, words, { env: variables });
   server.close();
   return { code, lookCount };
@@ -110,6 +119,14 @@ test.concurrent(
     expect(await stop({ views, id: 1 })).toEqual({ code: 0, lookCount: 2 });
   },
 );
+
+test.concurrent("turns count from the voter's return, not from the hook's start", async () => {
+  const views = [...Array<View>(6).fill(["up", "up", "down"]), ["up", "up", "up"] as const];
+  const looksMs: number[] = [];
+  // This pause shortens a turn to one second.
+  await stop({ views, id: 1, pauseSeconds: -9, onLook: () => looksMs.push(performance.now()) });
+  expect(performance.now() - (looksMs[5] ?? NaN)).toBeGreaterThan(1000);
+});
 
 const needed: readonly View[] = [["up", "up", "down"]];
 

@@ -68,6 +68,7 @@ test.each<[string, string | Promise<string>]>([
   ["signed with RS256", shopToken({ iss: "company" }, JSON.stringify(first.jwk))],
   ["a key of its issuer", shopToken({}, "another-secret-of-more-than-32-bytes")],
   ["a key of its issuer", second.sign({}, { kid: "first", jwk: second.jwk })],
+  ["a key of its issuer", second.sign({ exp: now - 60 })],
   ['no "iss" claim', shopToken({ iss: "other" })],
   ['no "iss" claim', shopToken({ iss: undefined })],
   ["wrong claim aud", shopToken({ aud: "other" })],

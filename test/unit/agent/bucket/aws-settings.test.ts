@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { IncomingMessage, Server } from "node:http";
 import { createServer as createSecureServer } from "node:https";
+import { syncBuiltinESMExports } from "node:module";
 import { connect } from "node:net";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -38,6 +39,20 @@ function useRole(stsEndpoint: string): void {
   vi.stubEnv("AWS_ENDPOINT_URL_STS", stsEndpoint);
   vi.stubEnv("AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/test");
   vi.stubEnv("AWS_WEB_IDENTITY_TOKEN_FILE", fileWith("token"));
+}
+
+function resolveToLoopback(): void {
+  for (const resolver of [dns, dns.promises] as { lookup: (...given: never[]) => unknown }[]) {
+    const { lookup } = resolver;
+    const names = vi
+      .spyOn(resolver, "lookup")
+      .mockImplementation((_, ...more) => Reflect.apply(lookup, resolver, ["127.0.0.1", ...more]));
+    onTestFinished(() => {
+      names.mockRestore();
+      syncBuiltinESMExports();
+    });
+  }
+  syncBuiltinESMExports();
 }
 
 /** Reads an object twice with a new client. @returns Its text, or the error's. */
@@ -137,12 +152,25 @@ test("an STS that hangs is named just before the caller would give up", async ()
   expect(await read(endpoint)).toMatch(/ETIMEDOUT.*reach STS/);
 });
 
+test("calls that the store refuses together share one renewal", async () => {
+  const expired = role.replace("</Credentials>", "<Expiration>2000-01-01T00:00:00Z</Expiration>$&");
+  const waiting: (() => void)[] = [];
+  const store = await mockStore((response, request) => {
+    waiting.push(() => reply(400, errorXml("ExpiredToken"))(response, request));
+    if (waiting.length === 10) for (const answer of waiting) answer();
+  });
+  const sts = await mockStore(reply(200, expired));
+  useRole(sts.endpoint);
+  const bucket = await openBucket({ address: "s3://name", endpoint: store.endpoint });
+  onTestFinished(() => bucket.close());
+  await Promise.allSettled(
+    Array.from({ length: 10 }, async () => bucket.get("a", undefined, signal)),
+  );
+  expect(sts.requests.length).toBeLessThan(10);
+});
+
 test("--bucket-virtual-hosted moves the bucket's name from the path to the host", async () => {
-  const { lookup } = dns;
-  const toLoopback = (_: string, ...more: unknown[]): void =>
-    void Reflect.apply(lookup, dns, ["127.0.0.1", ...more]);
-  const names = vi.spyOn(dns, "lookup").mockImplementation(toLoopback);
-  onTestFinished(() => names.mockRestore());
+  resolveToLoopback();
   const store = await mockStore(reply(403, errorXml("VirtualHostDomainRequired")));
   const endpoint = store.endpoint.replace("127.0.0.1", "localhost");
   expect(await read(endpoint)).toContain("Add --bucket-virtual-hosted.");
@@ -195,6 +223,17 @@ test.each(["127.0.0.1", "localhost"])("--bucket-endpoint at %s needs no NO_PROXY
   const { port, proxyHost } = await secureStore();
   vi.stubEnv("HTTPS_PROXY", proxyHost);
   expect(await read(`https://${host}:${port}`)).toBe("object");
+});
+
+test("a private store needs no NO_PROXY with --bucket-virtual-hosted either", async () => {
+  resolveToLoopback();
+  const { port, proxyHost } = await secureStore();
+  vi.stubEnv("HTTPS_PROXY", proxyHost);
+  const endpoint = `https://localhost:${port}`;
+  const bucket = await openBucket({ address: "s3://name", endpoint, isVirtualHosted: true });
+  onTestFinished(() => bucket.close());
+  // The store is reached, but its certificate lacks the bucket's name.
+  await expect(bucket.get("a", undefined, signal)).rejects.toThrow("ALTNAME");
 });
 
 test("a profile's region counts, unless --bucket-endpoint is given", async () => {
