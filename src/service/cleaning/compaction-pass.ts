@@ -20,6 +20,7 @@ import {
   recordAttributes,
   valuePosition,
 } from "../../common/record.ts";
+import { formatVersionNext } from "../../common/formats.ts";
 import type { RecordBatch } from "../../common/record.ts";
 import type { Replica } from "../../replica/replica.ts";
 import type { RemovalSettings } from "../../state-machine/cleaning/table.ts";
@@ -148,7 +149,7 @@ export class CompactionPass {
     const { replica, rewriter } = this.#parts;
     const known = replica.state.cleaning.compactionOf(this.#log);
     const isNews = reach > Math.max(known.offset, known.reach ?? 0);
-    if (isNews && replica.state.format >= 13)
+    if (isNews && replica.state.format >= formatVersionNext)
       await rewriter.change({ type: "reach", log: this.#log, reach });
   }
 

@@ -8,12 +8,13 @@ import {
   otherFilterError,
 } from "../../common/api/cursors/filters.ts";
 import { ProglogError } from "../../common/errors.ts";
+import { formatVersionNext } from "../../common/formats.ts";
 import type { Replica } from "../../replica/replica.ts";
 import type { CursorRow } from "../../storage/checkpoint/rows.ts";
 
 /** True if the cluster's cursors remember their filters. */
 export function keepsFilters({ state }: Replica): boolean {
-  return state.format >= 13;
+  return state.format >= formatVersionNext;
 }
 
 /** @throws ProglogError `invalid-request` if the filter is invalid, or the cursor has another. */

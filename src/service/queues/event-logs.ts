@@ -5,6 +5,7 @@
 import { listedName } from "../../common/api/log-description.ts";
 import { ProglogError } from "../../common/errors.ts";
 import type { ErrorCode } from "../../common/errors.ts";
+import { formatVersionNext } from "../../common/formats.ts";
 import { eventLogFor } from "../../state-machine/queues/events.ts";
 import type { EventsFault } from "../../state-machine/queues/events.ts";
 import type { MachineState } from "../../state-machine/state-machine.ts";
@@ -28,7 +29,8 @@ export function eventsFaultText(fault: EventsFault): string {
 /** @throws ProglogError if the log with this name can't take the events of a log's queues. */
 export function checkEventLog(state: MachineState, jobsLog: number, name: string): void {
   // A member of 0.13.0 would find no log with this name.
-  if (state.format < 13 && listedName(name) !== name) throw eventLogError(name, "unknown-log");
+  if (state.format < formatVersionNext && listedName(name) !== name)
+    throw eventLogError(name, "unknown-log");
   const log = eventLogFor(state.logTable, jobsLog, name);
   const fault = typeof log === "number" ? faultInSettings(state, jobsLog, log) : log;
   if (fault !== undefined) throw eventLogError(name, fault);
