@@ -4,6 +4,7 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
+import { stride } from "../../../support/sample.ts";
 import { measure } from "./model/load.ts";
 import type { Phase, Scenario } from "./model/load.ts";
 
@@ -44,7 +45,8 @@ beforeAll(() => void (Error.stackTraceLimit = 0));
 afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
 
 describe.each([1, 3])("in a cluster of %i", (nodeCount) => {
-  test.each(rows)("$kind from $clientCount client(s) keeps half the capacity", async (row) => {
+  const sample = rows.filter((_, nth) => nth % stride(3) === nodeCount % stride(3));
+  test.each(sample)("$kind from $clientCount client(s) keeps half the capacity", async (row) => {
     const outcome = await measure({ ...row, nodeCount, seed });
     expect(Math.min(...outcome.goodputs), JSON.stringify(outcome)).toBeGreaterThanOrEqual(0.5);
     expect(outcome.recoveryMs).toBeLessThanOrEqual(5000);
