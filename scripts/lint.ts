@@ -8,14 +8,17 @@ import { once } from "node:events";
 import "./codegen/generate.ts";
 import { useTools } from "./tools.ts";
 
+/** With types, ESLint holds over 3 GB. Near V8's usual limit, it keeps collecting garbage. */
+const heapFlags = "--max-old-space-size=8192 --max-semi-space-size=128";
+const eslint = `node ${heapFlags} node_modules/eslint/bin/eslint.js .`;
 const checks = [
-  "eslint . --max-warnings 0",
+  `${eslint} --max-warnings 0`,
   "prettier --check --log-level warn .",
   "knip --no-progress",
   "buf lint",
   "node scripts/gen.ts --check",
 ];
-const fixes = ["node scripts/gen.ts", "eslint . --fix", "prettier --write --log-level warn ."];
+const fixes = ["node scripts/gen.ts", `${eslint} --fix`, "prettier --write --log-level warn ."];
 
 async function run(command: string): Promise<void> {
   const child = spawn(command, { shell: true, stdio: "inherit" });
