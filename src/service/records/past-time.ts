@@ -6,7 +6,7 @@ import { invalid } from "../../common/errors.ts";
 import type { LogService } from "../api.ts";
 import { notApplied } from "../leader.ts";
 
-/** Clocks of healthy machines differ by less than this. Moves of cursors and groups allow for it. */
+/** Healthy clocks differ by less than this. Moves of cursors and groups allow for it. */
 export const cursorSkewMs = 10_000;
 
 interface Terms {

@@ -14,7 +14,9 @@ import { stride } from "../../support/sample.ts";
 
 const dayMs = 86_400_000;
 const run = "acme/run-7";
-const seeds = Array.from({ length: 200 }, (_, nth) => nth).filter((nth) => nth % stride(67) === 0);
+/** A seed takes several seconds. */
+const seedCount = Number(process.env["PROGLOG_WORKFLOW_SEEDS"] ?? 30);
+const seeds = [...Array(seedCount).keys()].filter((seed) => seed % stride(11) === 0);
 
 /** Starts two worker processes. @returns A function that causes a fault, and then repairs it. */
 function faultsOf(cluster: TestCluster, random: SeededRandom, services: Services) {
