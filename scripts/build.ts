@@ -111,6 +111,11 @@ function dropDocComments(code: string): string {
   return code.replace(/^ +\/\*\*(?:(?!\*\/)[^])*\*\/\n/gm, "");
 }
 
+/** The list is for an `import` in Node.js, which gets the ES modules instead. */
+function dropExportList(code: string): string {
+  return code.replace(/^\/\/ Annotate the CommonJS export names[^]*/m, "");
+}
+
 /** The source imports `.ts` files. Outputs that aren't bundles must import what those become. */
 function renameImports(code: string): string {
   return code.replace(/((?:from |import[ (]|require\()"\.[^"]+)\.ts"/g, '$1.js"');
@@ -158,7 +163,7 @@ async function compileCommonJs(modules: readonly string[]): Promise<void> {
   const special = [joseModule, ...adapters.map(({ module }) => module)];
   const plain = modules.filter((path) => !special.includes(path));
   const { metafile } = await build({ ...common, ...commonJs, entryPoints: plain, metafile: true });
-  editOutputs(metafile, (code) => dropDocComments(renameImports(code)));
+  editOutputs(metafile, (code) => dropExportList(dropDocComments(renameImports(code))));
   await sharePrelude(metafile);
   for (const { module } of adapters) {
     // esbuild only changes an import's path in a bundle, so this is a bundle of one module.
