@@ -7,7 +7,6 @@ import { createInterface } from "node:readline";
 import type { Admin } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { partitionName } from "../../../src/common/api/log-description.ts";
 import { Client } from "../../../src/index.ts";
 import type { TestCluster } from "../../support/cluster/harness.ts";
 import { briefly, until } from "../../support/cluster/poll.ts";
@@ -112,7 +111,7 @@ function load(topic: string): () => Promise<string[]> {
   const sending = Promise.all(
     partitions.map(async (partition) => {
       for (let round = 0; !done.signal.aborted; round += 1) {
-        await client.log(partitionName(topic, partition)).produce(`${partition}-${round}`);
+        await client.log(`${topic}~${partition}`).produce(`${partition}-${round}`);
         sent.push(`${partition}-${round}`);
         await briefly();
       }
@@ -140,7 +139,7 @@ async function untilShared(count: number, ...processes: readonly Members[]): Pro
 async function untilProgress(topic: string): Promise<void> {
   await Promise.all(
     partitions.map(async (partition) => {
-      const log = client.log(partitionName(topic, partition));
+      const log = client.log(`${topic}~${partition}`);
       const [before] = await log.cursors();
       const endOffset = before === undefined ? 0 : before.offset + before.lag;
       await until(`a commit in partition ${partition}`, async () => {
@@ -154,7 +153,7 @@ async function untilProgress(topic: string): Promise<void> {
 test("a consumer that asks a former leader for its offsets still starts to read", async (context) => {
   const python = needPython(context, "Debian");
   await create("late-offsets");
-  await client.log("late-offsets").produce("first");
+  await client.log("late-offsets~0").produce("first");
   const program = `
 import sys
 from confluent_kafka import Consumer, TopicPartition

@@ -8,7 +8,6 @@ import { promisify } from "node:util";
 import type { Admin, Consumer, Kafka } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
-import { partitionName } from "../../../src/common/api/log-description.ts";
 import { Client } from "../../../src/index.ts";
 import { TestCluster } from "../../support/cluster/harness.ts";
 import { briefly, until } from "../../support/cluster/poll.ts";
@@ -56,7 +55,7 @@ async function proglog(...words: string[]): Promise<string> {
 async function fill(topic: string, round: number): Promise<string[]> {
   return Promise.all(
     partitions.map(async (partition) => {
-      await client.log(partitionName(topic, partition)).produce(`${partition}-${round}`);
+      await client.log(`${topic}~${partition}`).produce(`${partition}-${round}`);
       return `${partition}-${round}`;
     }),
   );

@@ -230,7 +230,7 @@ while not os.path.exists(${JSON.stringify(stopFile)}):
 assert producer.flush(100) == 0 and not errors, errors
 print(count)`,
   );
-  const log = client.log(topic);
+  const log = client.log(`${topic}~0`);
   const progress = async (): Promise<void> => {
     const start = await log.endOffset();
     const grown = async () => ((await log.endOffset()) > start + 40 ? true : undefined);

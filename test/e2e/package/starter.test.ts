@@ -94,9 +94,11 @@ test(
 
     const service = start(app, "start", 0);
     const url = await service.url();
+    // Each of the three stops has interrupted the job, and none has used up its attempt.
+    const outcomes = ["postponed", "postponed", "postponed", "done"];
     await until("the invoice", async () => {
       expect(await (await fetch(url)).json()).toMatchObject({
-        job: { attempts: [{ attempt: 1, outcome: "done" }] },
+        job: { attempts: outcomes.map((outcome) => ({ attempt: 1, outcome })) },
         invoice: { text: "Invoice 1: tea, 450 cents" },
       });
       return true;
