@@ -37,12 +37,12 @@ async function start(
   log: string,
   flags: readonly string[],
   program = ["sh"],
-  { name = "backup", cwd = directory } = {},
+  { name = "backup", cwd = directory, attempts = 1 } = {},
 ) {
   const { client, rpcAddr } = node;
-  const queue = client
-    .log(log, { create: true })
-    .queue("backup", { attempts: 1, results: client.log("results") });
+  const results = flags.includes("--results") ? { results: client.log("results") } : undefined;
+  const options = { create: true, attempts, ...results };
+  const queue = client.log(log, { create: true }).queue("backup", options);
   await queue.status();
   const env = { ...cleanEnvironment(), PROGLOG_SERVER: rpcAddr, PROGLOG_TOKEN: "s3", COPY: "s3" };
   const words = ["queues", "work", name, "--log", log, ...flags, "--", ...program];
@@ -52,10 +52,13 @@ async function start(
   child.stdout.on("data", (chunk) => (printed.out += String(chunk)));
   child.stderr.on("data", (chunk) => (printed.errors += String(chunk)));
   const ended = once(child, "close").then(() => child.exitCode);
-  const run = async (value: string, key?: string) =>
-    queue.result((await queue.add(value, key === undefined ? {} : { key })).offset, { waitMs });
+  const add = async (value: string, key?: string) =>
+    (await queue.add(value, key === undefined ? {} : { key })).offset;
+  const run = async (value: string) => queue.job(await add(value), { waitMs });
+  const result = async (value: string, key?: string) =>
+    queue.result(await add(value, key), { waitMs });
   const pid = async () => until("an id", async () => /^\d+$/m.exec(printed.out)?.[0]);
-  return { queue, child, printed, ended, run, pid };
+  return { queue, child, printed, ended, run, result, pid };
 }
 
 async function untilGone(pid: string): Promise<void> {
@@ -64,11 +67,12 @@ async function untilGone(pid: string): Promise<void> {
 }
 
 test("a program's end decides its job, whatever it does with its pipes", async () => {
-  const { run, child, ended, printed } = await start(
-    "ends",
-    ["--results", "results"],
-    ["sh", "-s", "--", "--help", "007", "$a"],
-  );
+  const {
+    result: run,
+    child,
+    ended,
+    printed,
+  } = await start("ends", ["--results", "results"], ["sh", "-s", "--", "--help", "007", "$a"]);
   const line =
     'echo "$@" $PROGLOG_JOB_OFFSET $PROGLOG_JOB_KEY $PROGLOG_JOB_ATTEMPT $PROGLOG_TOKEN $COPY';
   expect((await run(line, "ann")).record?.text()).toBe("--help 007 $a 0 ann 1\n");
@@ -97,7 +101,9 @@ test("a timeout kills the program with its children", async () => {
 });
 
 test("after the grace, a job is given back, and loses no attempt", async () => {
-  const { queue, child, ended, pid } = await start("grace", ["--grace", "100ms"]);
+  const { queue, child, ended, pid } = await start("grace", ["--grace", "100ms"], ["sh"], {
+    attempts: 2,
+  });
   await queue.add(`${stubborn}; wait`);
   await pid();
   child.kill("SIGQUIT");
@@ -141,7 +147,7 @@ test("a missing program or a mistyped queue costs no job an attempt", async () =
 });
 
 test.each(["stdout", "stderr"] as const)("a job waits for the reader of %s", async (name) => {
-  const { queue, child, ended, run } = await start(name, []);
+  const { queue, child, ended, run } = await start(name, [], ["sh"], { attempts: 2 });
   const line = `yes | head -c 30000 >> /dev/${name}`;
   await run(line);
   child[name].pause();
