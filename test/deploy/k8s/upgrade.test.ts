@@ -117,7 +117,7 @@ describe("while a pod is down", () => {
     await until("the first pod to be back", async () =>
       (await namespace.statefulSet()).status.availableReplicas === 3 ? true : undefined,
     );
-    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.13.0", "proglog:0.13.0"]);
+    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.14.0", "proglog:0.14.0"]);
     await namespace.upgrade(resume);
     await namespace.untilRolledOut();
     expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));

@@ -4,6 +4,7 @@ import { setTimeout } from "node:timers/promises";
 
 import { expect } from "vitest";
 
+import { openingName } from "../../../src/common/api/log-description.ts";
 import type { NodeProcess } from "../../support/cluster/harness.ts";
 import { ask } from "../../support/cluster/http-client.ts";
 import { until } from "../../support/cluster/poll.ts";
@@ -84,15 +85,17 @@ export async function addQuietLog(node: NodeProcess, log: string, count: number)
 export async function stateAtRest(node: NodeProcess): Promise<State> {
   const logs = await rowsAt(node, "/logs");
   const keepAll = { retentionMs: 0, retentionBytes: 0, compact: false, tombstoneMs: neverMs };
-  for (const { name: log } of logs) {
+  for (const row of logs) {
     // A topic's further partitions have the settings of its first one.
-    if (!log.includes("~")) await must(node, `PUT ${pathOf(log)}`, keepAll);
+    if (!row.name.includes("~")) await must(node, `PUT ${pathOf(row.name)}`, keepAll);
+    const log = openingName(row);
     for (const { name } of await rowsAt(node, pathOf(log, "schedules"))) {
       await must(node, `PUT ${pathOf(log, "schedules", name)}`, quietRows.schedules);
     }
   }
   for (const { log, name } of await rowsAt(node, "/queues")) {
-    await must(node, `PUT ${pathOf(log, "queues", name)}`, {
+    const listed = logs.find((row) => row.name === log) ?? { name: log };
+    await must(node, `PUT ${pathOf(openingName(listed), "queues", name)}`, {
       paused: true,
       deadMs: neverMs,
       only: "all",
@@ -113,7 +116,7 @@ export async function stateAtRest(node: NodeProcess): Promise<State> {
 
 /** Also checks the log's index by key against its records. */
 async function digestOf(node: NodeProcess, log: Row): Promise<string> {
-  const request = `GET ${pathOf(log.name, "data")}`;
+  const request = `GET ${pathOf(openingName(log), "data")}`;
   const hash = createHash("sha256");
   let last: number | undefined;
   for (let from = Number(log["startOffset"]); from < Number(log["endOffset"]);) {
@@ -146,7 +149,7 @@ export async function stateOf(node: NodeProcess): Promise<State> {
       );
       if (table !== "logs") continue;
       state[`records ${name}`] = await digestOf(node, row);
-      state[`schedules ${name}`] = await rowsAt(node, pathOf(name, "schedules"));
+      state[`schedules ${name}`] = await rowsAt(node, pathOf(openingName(row), "schedules"));
     }
   }
   return state;
